@@ -46,8 +46,8 @@ func (m *memory) nextStatus() {
 	m.current = make(map[types.UID]*decided, len(m.previous))
 }
 
-// decide returns the earlier decision about a pool if that still holds, and otherwise a new one.
-func (m *memory) decide(p pool.Pool, sources []sizing.Source, now time.Time) *decided {
+// reuseOrDecide returns the earlier decision about a pool if that still holds, and otherwise a new one.
+func (m *memory) reuseOrDecide(p pool.Pool, sources []sizing.Source, now time.Time) *decided {
 	if m == nil {
 		return &decided{decision: sizing.Decide(p.Input(sources, now))}
 	}

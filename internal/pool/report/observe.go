@@ -74,14 +74,14 @@ type Observation struct {
 type observedPool struct {
 	pool.Pool
 	pool.Progress
-	paused      bool
-	unreachable bool
+	poolOrClusterPaused bool
+	unreachable         bool
 	*decided
 	// connectionFailure explains why the manager's own connection fails, whatever Cluster API reports. It is usually empty.
 	connectionFailure string
-	// keepsSize is true if the manager does not scale the pool at all. pause names the cause if that is a pause.
-	keepsSize bool
-	pause     string
+	// keepsSize is true if the manager does not scale the pool at all. pauseMessage names the cause if that is a pause.
+	keepsSize    bool
+	pauseMessage string
 	// taintFailure reports a Machine whose Node does not get the taints of the ClusterClass variable. It is usually empty.
 	taintFailure health.Finding
 	// ignoredVariable warns that the schedule variable is set while its feature gate is off. It is usually empty.
@@ -254,9 +254,9 @@ func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observ
 // observe decides the size of a pool from all its schedules, and reads the progress of its Machines.
 func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluster) (observedPool, error) {
 	observed := observedPool{
-		Pool:        p,
-		paused:      annotations.IsPaused(cluster, p),
-		unreachable: capi.IsUnreachable(cluster),
+		Pool:                p,
+		poolOrClusterPaused: annotations.IsPaused(cluster, p),
+		unreachable:         capi.IsUnreachable(cluster),
 	}
 	observed.connectionFailure = r.KnownOutage.describe(ctx, cluster)
 	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
@@ -273,11 +273,11 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		observed.ignoredVariable = warnAboutIgnoredVariable(r.Evaluator, cluster, p)
 	}
 
-	observed.decided = r.memory.decide(p, sources, r.Evaluator.Now)
+	observed.decided = r.memory.reuseOrDecide(p, sources, r.Evaluator.Now)
 	obstacle := p.ObstacleTo(observed.decision, cluster)
 	observed.keepsSize = obstacle.KeepsSize()
 	if observed.isPaused() {
-		observed.pause = obstacle.Message
+		observed.pauseMessage = obstacle.Message
 	}
 
 	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)
@@ -366,8 +366,8 @@ func (o Observation) UnreadClusters() (unread []client.ObjectKey) {
 	return unread
 }
 
-// obstacle returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.
-func (p observedPool) obstacle(reason string) string {
+// obstacleMessage returns the message of the obstacle that keeps the pool from being scaled, if it has the given reason.
+func (p observedPool) obstacleMessage(reason string) string {
 	obstacle := p.decision.Obstacle
 	if obstacle != nil && obstacle.Reason == reason {
 		return obstacle.Message
@@ -377,5 +377,5 @@ func (p observedPool) obstacle(reason string) string {
 
 // isPaused reports whether the pool, its Cluster or one of its ScheduledPools is paused.
 func (p observedPool) isPaused() bool {
-	return p.paused || p.obstacle(sizing.SchedulePausedReason) != ""
+	return p.poolOrClusterPaused || p.obstacleMessage(sizing.SchedulePausedReason) != ""
 }

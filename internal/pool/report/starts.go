@@ -102,7 +102,7 @@ func (s timedStart) next(p *observedPool, active bool, now time.Time) timedStart
 
 // canBeTimed reports whether the pool follows its schedules, and its Nodes can be counted.
 func (p observedPool) canBeTimed() bool {
-	isHindered := p.paused || p.unreachable || p.ObstacleTo(p.decision, nil) != nil
+	isHindered := p.poolOrClusterPaused || p.unreachable || p.ObstacleTo(p.decision, nil) != nil
 	return !isHindered
 }
 

@@ -63,10 +63,10 @@ const (
 
 // combine computes the target. Its result does not depend on the order of the schedules.
 func combine(sources []Source) (t Target) {
-	explicit := slices.ContainsFunc(sources, func(s Source) bool { return s.counts() && !s.usesOwnSize() })
+	explicit := slices.ContainsFunc(sources, func(s Source) bool { return s.isValidAndEnabled() && !s.usesOwnSize() })
 	for _, s := range sources {
 		switch {
-		case !s.counts():
+		case !s.isValidAndEnabled():
 		case s.Inside == nil && explicit:
 			t.Superseded = append(t.Superseded, s)
 		default:

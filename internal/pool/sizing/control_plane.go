@@ -27,7 +27,7 @@ func RestoreControlPlane(state State, sources []Source) (restoring []Source) {
 	}
 
 	for _, s := range sources {
-		if !s.counts() || s.usesOwnSize() {
+		if !s.isValidAndEnabled() || s.usesOwnSize() {
 			continue
 		}
 		if max(state.Replicas, state.Applied.Size.Min) >= s.Inside.Min {

@@ -300,7 +300,7 @@ func (c situation) raiseEnds(s State) bool { return c.Target.Raise.Max < s.seen.
 
 // recordAsApplied notes that the wanted size is no longer due.
 func (c situation) recordAsApplied(s State) State {
-	s.seen.Surplus = s.surplus()
+	s.seen.Surplus = s.runningPeriods()
 	if c.missedWindow { // That window would have cancelled the grace period.
 		s = s.withGracePeriodReset()
 	}

@@ -39,7 +39,7 @@ type surplus struct {
 
 // resize gives the pool its wanted size, except for the surplus replicas that must still wait.
 func (c situation) resize(s State) State {
-	periods := planSurplus(s.surplus(), s.Replicas, c.Remaining(), c.in.Now)
+	periods := planSurplus(s.runningPeriods(), s.Replicas, c.Remaining(), c.in.Now)
 	replicas := s.Replicas - c.in.idleReplicas
 	for _, period := range periods {
 		hasEnded := !c.in.Now.Before(s.endOf(period))
@@ -48,7 +48,7 @@ func (c situation) resize(s State) State {
 		}
 	}
 
-	next := c.lower(s, replicas)
+	next := c.lowerOrWait(s, replicas)
 	if next.Replicas <= c.Remaining() {
 		return c.withWantedSize(next)
 	}
@@ -87,9 +87,9 @@ func planSurplus(running []surplus, replicas, limit int32, now time.Time) (perio
 	return periods
 }
 
-// lower lowers the replicas, and records the drain timeout for the Machines that this removes. While Cluster API would
+// lowerOrWait lowers the replicas, and records the drain timeout for the Machines that this removes. While Cluster API would
 // skip a drain, it waits instead, for at most that timeout.
-func (c situation) lower(s State, replicas int32) State {
+func (c situation) lowerOrWait(s State, replicas int32) State {
 	earlier := s.seen.NodeLookup
 	s.seen.NodeLookup = nodeLookup{}
 	if replicas >= s.Replicas {
@@ -128,8 +128,8 @@ func (s State) WaitsForNodeLookup() bool { return !s.seen.NodeLookup.Since.IsZer
 // NodeLookupEnd returns the time at which that wait ends, or zero if it has no limit.
 func (s State) NodeLookupEnd() time.Time { return s.seen.NodeLookup.Until }
 
-// surplus returns the running grace periods, earliest first. Earlier releases store only one, without its size.
-func (s State) surplus() []surplus {
+// runningPeriods returns the running grace periods, earliest first. Earlier releases store only one, without its size.
+func (s State) runningPeriods() []surplus {
 	if s.GracePeriod == nil || s.GracePeriod.Start.IsZero() {
 		return nil
 	}
@@ -165,7 +165,7 @@ func (s State) withGracePeriodReset() State {
 // pause keeps the Machines. Bounds that a user has edited stay too.
 func (in Input) withMaximumRestored() State {
 	s := in.State
-	isHeld := len(s.surplus()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
+	isHeld := len(s.runningPeriods()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
 	daytime := in.Daytime()
 	hasHigherMaximum := daytime.Bounds.Exist() && daytime.Size().Max > s.Size().Max
 	if isHeld && hasHigherMaximum {
@@ -176,7 +176,7 @@ func (in Input) withMaximumRestored() State {
 
 // GraceStarts returns the starts of the running grace periods in the format of scaledown.Shutdown.Since, earliest first.
 func (s State) GraceStarts() (starts []string) {
-	for _, period := range s.surplus() {
+	for _, period := range s.runningPeriods() {
 		starts = append(starts, period.Start.UTC().Format(time.RFC3339))
 	}
 	return starts
@@ -184,7 +184,7 @@ func (s State) GraceStarts() (starts []string) {
 
 // GraceEnd returns the next end of a grace period, or zero if there is none.
 func (d Decision) GraceEnd() (end time.Time) {
-	for _, period := range d.surplus() {
+	for _, period := range d.runningPeriods() {
 		end = instants.Next(d.in.Now, end, d.endOf(period))
 	}
 	return end
@@ -193,7 +193,7 @@ func (d Decision) GraceEnd() (end time.Time) {
 // DescribeGracePeriod returns a sentence about the ends of the running grace periods.
 func (s State) DescribeGracePeriod() string {
 	var ends []string
-	periods := s.surplus()
+	periods := s.runningPeriods()
 	for _, period := range periods {
 		end := "at " + s.endOf(period).UTC().Format(time.RFC3339)
 		if len(periods) > 1 {

@@ -27,7 +27,7 @@ import (
 // WithLeadTime returns the schedule of sp with the lead time that the pool has learned from its starts, if it has any.
 func (s Source) WithLeadTime(sp *v1alpha1.ScheduledPool, history []v1alpha1.MachineStart, now time.Time) Source {
 	learnsFromPool := sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(history) > 0
-	if !learnsFromPool || !s.counts() {
+	if !learnsFromPool || !s.isValidAndEnabled() {
 		return s
 	}
 	s.LearnsLeadTime = false

@@ -51,7 +51,7 @@ func (d Decision) PendingEdge() string {
 func (d Decision) DueSince() time.Time {
 	before := d.in.State
 	due := before.seen.Next.At.Time
-	periods := before.surplus()
+	periods := before.runningPeriods()
 	if len(periods) > 0 && !d.Due {
 		due = before.endOf(periods[0])
 	}

@@ -52,7 +52,7 @@ type seen struct {
 	// LostSize holds the replicas that became the pool's own size when its stored state was removed.
 	LostSize *int32 `json:"lostSize,omitempty"`
 
-	// Surplus holds the running grace periods. Read it with [State.surplus].
+	// Surplus holds the running grace periods. Read it with [State.runningPeriods].
 	Surplus    []surplus  `json:"surplus,omitempty"`
 	NodeLookup nodeLookup `json:"nodeLookup,omitzero"`
 	// Drain applies to the Machines of [State.ScaleDown], until it is recorded on each of them.

@@ -82,7 +82,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 
 	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, happened.unsettled)
 	current.seen.Overrides = overrides.current
-	happened.requested = len(edits) == 0 && overrides.confirm(current.seen.Settling.Changed, target)
+	happened.requested = len(edits) == 0 && overrides.acceptsEdits(current.seen.Settling.Changed, target)
 
 	if hasStoredSchedules {
 		settles := current.seen.Settling.inProgress() && !happened.unsettled
@@ -92,7 +92,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 		changedDuringBooking := regularMayHaveChanged && target.hasBegunBooking(in.Now)
 
 		happened.started = overrides.started || changedDuringBooking
-		happened.transition = happened.transition || overrides.stopPool(current, target)
+		happened.transition = happened.transition || overrides.stopsPool(current, target)
 	}
 
 	happened.due = goal.isDue(current, happened.transition)
@@ -270,9 +270,9 @@ func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettl
 	return changes
 }
 
-// confirm reports whether a user has stopped or resumed a schedule, and thereby accepted all unsettled edits. An override
+// acceptsEdits reports whether a user has stopped or resumed a schedule, and thereby accepted all unsettled edits. An override
 // accepts only the edits of its own schedule.
-func (o overrideChanges) confirm(edited []string, t Target) bool {
+func (o overrideChanges) acceptsEdits(edited []string, t Target) bool {
 	for _, name := range edited {
 		isOnlySchedule := len(t.Sources) == 1 && t.Sources[0].Name == name
 		if !isOnlySchedule && !slices.Contains(o.stopped, name) {
@@ -282,8 +282,8 @@ func (o overrideChanges) confirm(edited []string, t Target) bool {
 	return len(o.stopped) > 0 || o.resumed
 }
 
-// stopPool reports whether a new stop leaves no schedule active, in a pool that is not shrinking yet.
-func (o overrideChanges) stopPool(s State, t Target) bool {
+// stopsPool reports whether a new stop leaves no schedule active, in a pool that is not shrinking yet.
+func (o overrideChanges) stopsPool(s State, t Target) bool {
 	stopsLastSchedule := len(o.stopped) > 0 && !t.Active
 	return stopsLastSchedule && s.GracePeriod == nil
 }

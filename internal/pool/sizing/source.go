@@ -85,8 +85,7 @@ func (s Source) String() string {
 // IsDisabled reports whether the schedule is disabled and therefore does not specify a size.
 func (s Source) IsDisabled() bool { return s.State.Reason == v1alpha1.DisabledReason }
 
-// counts reports whether the schedule is valid and enabled.
-func (s Source) counts() bool { return !s.IsDisabled() && s.Problem == "" }
+func (s Source) isValidAndEnabled() bool { return !s.IsDisabled() && s.Problem == "" }
 
 // IsActive reports whether the schedule asks for its inside size now.
 func (s Source) IsActive() bool { return s.State.Wants == schedule.On }

@@ -60,7 +60,7 @@ func (s State) isShrinkingTo(saved int32) bool {
 	if s.GracePeriod == nil || s.GracePeriod.Replicas != s.Replicas {
 		return false
 	}
-	endsAtSaved := slices.ContainsFunc(s.surplus(), func(period surplus) bool { return period.Remaining <= saved })
+	endsAtSaved := slices.ContainsFunc(s.runningPeriods(), func(period surplus) bool { return period.Remaining <= saved })
 	return endsAtSaved || saved < s.Applied.Size.Max
 }
 

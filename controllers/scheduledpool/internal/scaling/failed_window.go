@@ -27,9 +27,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-// recordFailure stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
+// recordFailedWindow stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
 // pool was stale, or if the condition of an earlier failure had to be removed first. An error must not delay the schedule.
-func (r *Reconciler) recordFailure(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
+func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
 	c := o.Failure(d, time.Now())
 	hasFailed := c != nil
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
