@@ -148,7 +148,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 	evaluator := schedules.Evaluator{Reader: c, Now: now}
 	seen.plan, seen.errs = seen.Plan()
 	seen.state = evaluator.Add(seen.PoolObjects, seen.plan, seen.errs).State
-	if seen.state.Wants != schedule.Keep {
+	if seen.state.Wants != schedule.Keep { // Only a schedule that is in effect warns that its exceptions run out.
 		seen.coverage, seen.coverageChanges = seen.Shared.CoverageCondition(now)
 	}
 
@@ -166,7 +166,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 
 	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
 
-	o.memory.nextStatus()
+	o.memory.nextStatus() // Only the decisions of the last status can be reused.
 	reader := Reader{
 		Evaluator:       &evaluator,
 		VariableEnabled: o.VariableEnabled,
@@ -285,6 +285,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 }
 
 // readLastCluster tells a ScheduledPool that has outlived its Clusters from one that matches nothing by mistake.
+// It notes the Cluster of a matching pool. Once no pool matches, it checks whether that Cluster was deleted.
 func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) error {
 	if len(o.pools) > 0 {
 		o.lastCluster = o.pools[0].ClusterName()
@@ -337,6 +338,7 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 
 // keepUnreadNodesMissing lowers the Ready Nodes of the pools whose Nodes cannot be read, until as many are missing as in
 // the previous outcome. explained counts those of each outcome that are already known to be missing.
+// A lost connection would otherwise look like a recovery.
 func (o Observation) keepUnreadNodesMissing(explained map[*v1alpha1.Outcome]int32) {
 	for i := range o.pools {
 		p := &o.pools[i]

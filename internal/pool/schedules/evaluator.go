@@ -66,7 +66,8 @@ func (e *Evaluator) Sources(ctx context.Context, p pool.Pool) ([]sizing.Source, 
 	return sources, err
 }
 
-// evaluateSelecting is [Evaluator.Sources] without the rule for control planes.
+// evaluateSelecting returns a source for each ScheduledPool that selects the pool, with its lead time and Bookings.
+// If Bookings cannot be read, it adds a source with a problem, which keeps the pool from shrinking.
 func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources []sizing.Source, err error) {
 	booked, err := e.readBookings(ctx, p.ClusterKey())
 	if err != nil {
@@ -125,7 +126,7 @@ func (e *Evaluator) evaluateOnce(ctx context.Context, sp *v1alpha1.ScheduledPool
 func (e *Evaluator) Decide(ctx context.Context, p pool.Pool) (sizing.Decision, error) {
 	sources, err := e.Sources(ctx, p)
 	in := p.Input(sources, e.Now)
-	followsVariable := in.State.HasSchedule("")
+	followsVariable := in.State.HasSchedule("") // The variable is the schedule without a name.
 	if err != nil || !followsVariable {
 		return sizing.Decide(in), err
 	}
@@ -149,6 +150,7 @@ func (e *Evaluator) WithVariable(sources []sizing.Source, cluster *clusterv1.Clu
 		return append(sources, s)
 	}
 
+	// A control plane is not scheduled, except to grow back after an earlier scale-down.
 	restoring := sizing.RestoreControlPlane(p.State(), []sizing.Source{s})
 	if len(restoring) > 0 {
 		return append(sources, restoring...)

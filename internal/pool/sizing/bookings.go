@@ -147,6 +147,7 @@ func (d Decision) IsRaisedBy(name string) bool {
 
 // RaisedSize returns the size to which a running Booking raises the pool, unless something outranks it. It returns false
 // if the regular schedules alone ask for that size, both now and at an earlier time. Other Bookings do not count.
+// The earlier time lets a Booking keep waiting for the Nodes that it woke, although a regular window has opened since.
 func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (Size, bool) {
 	regular := slices.Clone(d.Target.Sources)
 	booked := slices.Clone(d.Target.Sources)

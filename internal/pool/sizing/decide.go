@@ -49,7 +49,8 @@ type situation struct {
 	in Input
 }
 
-// decideSize is the part of [Decide] that does not look ahead or hold the autoscaler.
+// decideSize chooses the next state: a paused pool keeps its replicas, one whose schedules cannot be trusted yet only
+// grows, and any other follows them. [Decide] adds the notices and the holds on the autoscaler.
 func decideSize(in Input) Decision {
 	stored := in.State.withoutHold()
 	goal := wanted(stored, in.Sources)
@@ -94,7 +95,7 @@ func decideSize(in Input) Decision {
 // wanted returns the size that the valid and enabled schedules ask for now.
 func wanted(s State, sources []Source) Goal {
 	goal := Goal{Target: combine(sources), Own: s.ownSize()}
-	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() {
+	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() { // A tool has lowered a hibernating pool's own size.
 		goal.Own.Replicas = *s.Saved.Replicas
 	}
 
@@ -110,7 +111,7 @@ func wanted(s State, sources []Source) Goal {
 	return goal
 }
 
-// findObstacle returns nil if the pool can follow its schedules.
+// findObstacle returns the first reason why the pool cannot follow its schedules, or nil.
 func (c situation) findObstacle() *Obstacle {
 	if c.in.Paused {
 		return &Obstacle{SchedulePausedReason, "the pool has the annotation " + clusterv1.PausedAnnotation}
@@ -150,7 +151,7 @@ func (c situation) mayRemove() bool {
 	case !c.due: // The size is unchanged, so a running grace period continues, unless the edit hides a window.
 		return !c.missedWindow
 	default:
-		return c.expected || c.requested
+		return c.expected || c.requested // The earlier schedules would shrink the pool now too, or a user has asked for it.
 	}
 }
 
@@ -163,12 +164,12 @@ func (c situation) onlyAdd(s State) State {
 		return c.follow(s)
 	}
 
-	if c.transition {
+	if c.transition { // Remember it, so that it still overrides manual scaling when the size is applied.
 		s.seen.Settling.Transition = true
 		s.Applied.Since = instants.Latest(s.Applied.Since, c.Target.Since)
 	}
 
-	if c.lostLeadingSchedule(s) {
+	if c.lostLeadingSchedule(s) { // Only peaks may raise the pool meanwhile.
 		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
 	}
 	return c.growEarly(s, c.Wanted, c.fewestReplicas())
@@ -208,6 +209,7 @@ func (c situation) lostLeadingSchedule(s State) bool {
 }
 
 // growEarly applies the part of a new size that is larger than the pool.
+// The whole size stays due. A size that is not new changes nothing, so that manual scaling stays.
 func (c situation) growEarly(s State, size Size, replicas int32) State {
 	isNew := c.transition || c.asksForMore(s, size)
 	grown := c.raise(c.saveOwnSize(s), size, replicas)
@@ -233,11 +235,11 @@ func (c situation) follow(s State) State {
 	switch {
 	case c.due:
 		s = c.apply(s)
-	case s.GracePeriod != nil || c.in.Reset:
+	case s.GracePeriod != nil || c.in.Reset: // With Reset, the replicas have fallen back to their default.
 		s = c.resize(s)
 	}
 
-	if c.isStartedBelowMinimum(s) {
+	if c.isStartedBelowMinimum(s) { // A start undoes a manual scale-down, even if no new size is due.
 		s.Replicas = c.startedReplicas()
 	}
 	return s

@@ -83,7 +83,8 @@ func (s State) latestDrainLimit() scaledown.DrainLimit {
 	return s.withEditedTimeout(*s.seen.Drain)
 }
 
-// withEditedTimeout returns the limit with the timeouts that [seen.withSchedules] has recorded for its schedules.
+// withEditedTimeout updates a recorded limit to the timeouts that its schedules have now, so that an edit reaches a
+// running drain. [seen.withSchedules] stores these timeouts.
 func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)

@@ -40,7 +40,7 @@ type surplus struct {
 // resize gives the pool its wanted size, except for the surplus replicas that must still wait.
 func (c situation) resize(s State) State {
 	periods := planSurplus(s.runningPeriods(), s.Replicas, c.Remaining(), c.in.Now)
-	replicas := s.Replicas - c.in.idleReplicas
+	replicas := s.Replicas - c.in.idleReplicas // Idle replicas need not wait for the end of their period.
 	for _, period := range periods {
 		hasEnded := !c.in.Now.Before(s.endOf(period))
 		if hasEnded {
@@ -70,6 +70,7 @@ func (c situation) resize(s State) State {
 }
 
 // planSurplus returns the grace periods that take a pool from its replicas to a limit, earliest first.
+// Running periods keep their start, unless their replicas are gone or wanted again. Any further surplus starts one now.
 func planSurplus(running []surplus, replicas, limit int32, now time.Time) (periods []surplus) {
 	now = now.UTC().Truncate(time.Second)
 	for _, period := range running {
@@ -97,7 +98,7 @@ func (c situation) lowerOrWait(s State, replicas int32) State {
 	}
 
 	limit := s.drainLimitFor(replicas)
-	if c.in.UnknownNodes {
+	if c.in.UnknownNodes { // Cluster API does not drain a Machine whose Node it has not looked up.
 		now := c.in.Now.UTC().Truncate(time.Second)
 		wait := nodeLookup{Since: instants.Earliest(earlier.Since, now)}
 		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)

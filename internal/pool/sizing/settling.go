@@ -85,6 +85,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	happened.requested = len(edits) == 0 && overrides.acceptsEdits(current.seen.Settling.Changed, target)
 
 	if hasStoredSchedules {
+		// During a Booking, a transition of the regular schedule acts like a start: it restores the minimum.
 		settles := current.seen.Settling.inProgress() && !happened.unsettled
 		passedUnstoredTransition := happened.unsettled && target.hasJustBridged(in.Now)
 		passedTransition := stored.seen.Next.hasPassed(in.Now) || passedUnstoredTransition
@@ -104,7 +105,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 func hasNewTransition(s State, t Target) bool {
 	var since time.Time
 	for _, source := range t.Sources {
-		if !source.OnlyRaises && !source.isBridged() {
+		if !source.OnlyRaises && !source.isBridged() { // Peaks, and transitions that a Booking covers, do not count.
 			since = instants.Latest(since, source.lastTransition())
 		}
 	}
@@ -124,9 +125,9 @@ func (g Goal) isDue(s State, transition bool) bool {
 		return true
 	case s.Applied.Mode != record.Mode:
 		return true
-	case s.Applied.Size != record.Size && !g.Target.hasWholeCeiling(s):
+	case s.Applied.Size != record.Size && !g.Target.hasWholeCeiling(s): // A hibernating pool keeps an earlier release's larger size.
 		return true
-	case g.IsAwake:
+	case g.IsAwake: // The pool already has its own size.
 		return false
 	}
 
@@ -194,7 +195,7 @@ func nextSettling(s State, edits []edit, t Target, in Input) settling {
 		}
 	}
 
-	if !s.seen.exists() && len(t.Sources) == 0 {
+	if !s.seen.exists() && len(t.Sources) == 0 { // Without stored schedules, the loss of the last one appears as no edit.
 		next.Until = end
 		next.Cause = "the pool has no enabled schedule"
 	}
@@ -235,6 +236,7 @@ type overrideChanges struct {
 }
 
 // findOverrideChanges compares the overrides of the schedules with the stored ones.
+// A new start or stop counts only if it has taken effect. Removing a start before its expiry counts as a resume.
 func findOverrideChanges(stored []seenOverride, t Target, now time.Time, unsettled bool) (changes overrideChanges) {
 	for _, s := range t.Sources {
 		for _, o := range s.overrides {
@@ -295,7 +297,7 @@ func (c situation) settle(s State) State {
 	s.seen.Next = c.Target.nextTransition()
 	s.seen.Precedence = c.Target.precedence
 
-	if s.GracePeriod == nil {
+	if s.GracePeriod == nil { // A running scale-down still needs the timeouts and sizes of the earlier schedules.
 		s.seen.Schedules = c.Target.schedules()
 		s.seen.Gone = nil
 		s.seen.RaisedTo = c.Target.Raise.Max

@@ -43,7 +43,7 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 		return nil
 	}
 
-	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader))
+	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader)) // Concurrent reconciles share their requests.
 	cluster, err := inputs.ReadCluster(ctx, live, o.Cluster.Namespace, o.Cluster.Name)
 	if err != nil {
 		return err

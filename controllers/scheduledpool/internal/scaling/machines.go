@@ -85,7 +85,7 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 	}
 
 	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
-	if stage == shutdown.Terminating && now.Before(slowFrom) {
+	if stage == shutdown.Terminating && now.Before(slowFrom) { // Spare the write for a Machine that is about to be gone.
 		return slowFrom, nil
 	}
 
@@ -129,7 +129,7 @@ func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) 
 		removal = scaledown.Shutdown{Stage: scaledown.Removing}
 		remains := limit.RemainsOf(m, now)
 		if remains.Pods {
-			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none")
+			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none") // An empty text would mean that it has not timed out.
 		}
 	}
 

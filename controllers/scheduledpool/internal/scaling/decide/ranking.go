@@ -42,6 +42,7 @@ type Member struct {
 }
 
 // Members returns the Machines that are not terminating.
+// The Pod count of a paused Machine counts as unknown.
 func (o *Observed) Members() (members []Member) {
 	for i := range o.Machines {
 		m := &o.Machines[i]
@@ -91,6 +92,7 @@ const (
 	forRemoval
 )
 
+// rank returns the place of the Machine in the order of removal. The lowest rank goes first.
 func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
@@ -173,9 +175,10 @@ func needsCounting(members []Member, surplus int) bool {
 // planMarks returns the stages that make Cluster API delete the right Machines in a scale-down to the given replicas. It
 // returns nil if the Machines have these stages. Cluster API chooses among usable Nodes that no shutdown has chosen.
 //
-// An earlier mark could make it delete a busy Machine in place of the one that the cluster-autoscaler has drained.
+// The marks are set only just before the scale-down. An earlier mark could make Cluster API delete a busy Machine in
+// place of the one that the cluster-autoscaler has drained.
 func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
-	if replicas == 0 || o.Pool.IsMachinePool() {
+	if replicas == 0 || o.Pool.IsMachinePool() { // All Machines go, or the provider chooses them.
 		return nil
 	}
 
