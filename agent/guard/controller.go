@@ -90,6 +90,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	if d.AddReason != "" || d.Remove {
+		// A standby replica writes only if the leader is late in tainting a new or rebooted Node.
 		remaining := standbyWait(d, in.Now)
 		if remaining > 0 && !r.isLeader() {
 			return ctrl.Result{RequeueAfter: remaining}, nil
@@ -143,7 +144,7 @@ func (r *Reconciler) initialize(ctx context.Context) error {
 // returned input is nil if the Node was deleted or is not in the store yet.
 func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, gate.Decision, error) {
 	in := &gate.Input{Now: r.Clock.Now()}
-	r.loadCounts(in)
+	r.setPolicyAndCounts(in)
 	if err := r.readNodeAndPods(ctx, r.client, name, in); err != nil {
 		return nil, gate.Decision{}, client.IgnoreNotFound(err)
 	}
@@ -156,6 +157,8 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 	in.State = state
 	in.InReadyHistory = r.history.has(in.Node.UID)
 	d := gate.Decide(*in)
+	// A Node that is older than the DaemonSet is tainted only once it has had a Ready agent, so that fact must survive
+	// a restart.
 	if d.State.EverReady && in.Predates(in.Agents) {
 		r.history.add(string(in.Node.UID))
 	}
@@ -169,8 +172,9 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 	return in, d, nil
 }
 
-// loadCounts fills in the cluster-wide inputs of a decision: the Node counts and the maxClosed limit.
-func (r *Reconciler) loadCounts(in *gate.Input) {
+// setPolicyAndCounts fills in the cluster-wide inputs of a decision: the policy with the maxClosed limit, the Node
+// counts, and whether the agents are down in the whole cluster.
+func (r *Reconciler) setPolicyAndCounts(in *gate.Input) {
 	in.Policy = cmp.Or(r.MaxClosed, &DefaultMaxClosed).policy()
 	in.Counts, in.ClusterOutage = r.store.Summarize(in.Policy, in.Now)
 }
@@ -207,6 +211,7 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 // taint if that is still needed. Cached objects are not enough: if the Pod cache lags behind the Node
 // cache, a Node whose agent has just recovered would be tainted again.
 func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate.Reason) (gate.Decision, error) {
+	// Only this cause is subject to maxClosed. The lock keeps two workers from both taking the last place.
 	if cause == gate.ReasonAgentMissing {
 		r.limitMu.Lock()
 		defer r.limitMu.Unlock()
@@ -223,7 +228,7 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 			return nil // The Node was recreated. Its own watch events trigger a reconcile.
 		}
 
-		r.loadCounts(in)
+		r.setPolicyAndCounts(in)
 		d = gate.Decide(*in)
 		switch {
 		case d.Remove:

@@ -75,6 +75,7 @@ func (t *Teller) Start(ctx context.Context) error {
 	}
 }
 
+// poll emits an Event once the same problem has lasted for minProblemDuration, and repeats it at the interval Reminder.
 func (t *Teller) poll(ctx context.Context, now time.Time) {
 	result := t.Look()
 	if t.lastResult != result {
@@ -106,7 +107,8 @@ func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
 
 // Bypassed emits an Event with the number of running Pods that did not go through aether-cni.
 //
-// Deprecated: The agent writes this Event itself, with the names of the Pods.
+// Deprecated: The agent writes this Event itself, with the names of the Pods. This function remains only for Go
+// programs that were written for an earlier release.
 func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
 	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
 		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. "+

@@ -132,6 +132,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 
+	// A Node that was recreated under the same name starts without history.
 	if r.uid != node.UID {
 		r.uid = node.UID
 		r.seenUntainted = false
@@ -153,6 +154,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{RequeueAfter: recheckInterval}, nil
 	}
 
+	// There is a delay only while another controller keeps adding the taint back.
 	delay := r.backoff.remaining(r.Clock.Now())
 	if delay > 0 {
 		r.reportConflict(ctx, node)
@@ -185,7 +187,8 @@ func (r *Reconciler) removeTaint(ctx context.Context) error {
 	return client.IgnoreNotFound(err)
 }
 
-// reportRemoval records the removal of the taint in the log, the metrics and an Event.
+// reportRemoval records the removal of the taint in the log, the metrics and an Event. It also ends the gated period,
+// and counts the removal toward the backoff.
 func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	message := "Removed the startup taint from the Node"
 	log := ctrl.LoggerFrom(ctx)

@@ -141,14 +141,14 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 			f.conflicts = append(f.conflicts, claims.conflictMessage(cluster, owner))
 			f.specConflict = f.specConflict || !claims.hasSameSpec(owner, addon)
 		case installation != nil && installation.Spec.AddonName == addon.Name:
-			f.releaseCluster(cluster, installation, owner)
+			f.planRemovalOrHandover(cluster, installation, owner)
 		}
 	}
 	return f, nil
 }
 
 // releaseAllClusters decides for each Cluster of a deleted AetherAddon whether Aether is removed or
-// another AetherAddon takes the Cluster over.
+// another AetherAddon takes the Cluster over. It only records the result in f.
 func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[client.ObjectKey]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
@@ -157,14 +157,15 @@ func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations [
 		}
 
 		cluster := clusters[client.ObjectKeyFromObject(installation)]
-		owner := f.addon.Name
+		owner := f.addon.Name // Unless a successor is found below, the AetherInstallation is to be deleted.
 		switch {
 		case cluster == nil: // The Cluster was deleted, and its AetherInstallation will be garbage collected.
+			// The placeholder is terminating, so that the removal does not wait for a connection.
 			cluster = &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: installation.Name, DeletionTimestamp: f.addon.DeletionTimestamp}}
 		case cluster.DeletionTimestamp.IsZero() && index.Ours(cluster, r.WatchFilterValue):
 			owner = claims.owner(cluster, installation)
 		}
-		f.releaseCluster(cluster, installation, owner)
+		f.planRemovalOrHandover(cluster, installation, owner)
 	}
 }
 
@@ -178,8 +179,9 @@ func (r *Reconciler) handoverDeadline(addon *v1alpha1.AetherAddon) time.Time {
 	return until
 }
 
-// releaseCluster marks a Cluster for the removal of Aether, or for handover if another AetherAddon should own it.
-func (f *fleet) releaseCluster(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, owner string) {
+// planRemovalOrHandover marks a Cluster for the deletion of its AetherInstallation if owner is still this
+// AetherAddon, which means that no other takes it over. Otherwise it marks the Cluster for handover.
+func (f *fleet) planRemovalOrHandover(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, owner string) {
 	if owner == f.addon.Name {
 		f.leaving = append(f.leaving, newLeavingMember(cluster, installation, f.addon))
 	} else {
@@ -224,6 +226,8 @@ func (c claim) isFrozen() bool {
 // claims lists all AetherAddons in a namespace with their parsed selectors, oldest first.
 type claims []claim
 
+// buildClaims sorts the AetherAddons by age, because the oldest one that selects a free Cluster gets it. An invalid
+// selector selects nothing, and is reported by the reconcile of its own AetherAddon.
 func (r *Reconciler) buildClaims(addons []v1alpha1.AetherAddon) claims {
 	all := make(claims, len(addons))
 	for i := range addons {
@@ -259,7 +263,7 @@ func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.Aethe
 			return successor.addon.Name
 		}
 	}
-	return current
+	return current // Without a successor, the current owner remains responsible for the removal.
 }
 
 // hasSameSpec reports whether the named AetherAddon configures Aether in the same way as other, ignoring

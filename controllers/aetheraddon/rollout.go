@@ -103,7 +103,7 @@ func (f *fleet) nextBatch() []*member { return selectBatch(f.allMembers(), f.rol
 func (f *fleet) rolloutLimit() int {
 	switch {
 	case !f.handoverDeadline.IsZero():
-		return 0
+		return 0 // Remove nothing while another AetherAddon may still take the Clusters over.
 	case !f.addon.DeletionTimestamp.IsZero() && f.addon.Spec.DeletionPolicy == v1alpha1.DeletionPolicyOrphan:
 		return len(f.leaving)
 	}
@@ -123,7 +123,8 @@ type member struct {
 	unavailableCause string
 }
 
-// newMember returns the member for a selected Cluster. installation may be nil.
+// newMember returns the member for a selected Cluster, with the state by which selectBatch orders the rollout.
+// installation may be nil.
 func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstallation, desired v1alpha1.AetherInstallationSpec) *member {
 	m := &member{cluster: cluster, installation: installation, desired: desired}
 	m.unavailableCause = m.findUnavailableCause(true)
@@ -165,7 +166,7 @@ func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherI
 	case m.isRemoving() && !needsOrphanPolicy:
 		m.state = stateInProgress
 	case m.isRemoving() || !m.becameReady():
-		m.state = stateSuperseded
+		m.state = stateSuperseded // It replaces an unfinished change, so it comes first in the rollout.
 	default:
 		m.state = stateAwaitingRemoval
 	}

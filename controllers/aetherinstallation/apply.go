@@ -48,6 +48,7 @@ const (
 	stageCount
 )
 
+// applyStage returns the stage in which a kind is applied, so that each object follows those that it depends on.
 func applyStage(kind schema.GroupVersionKind) int {
 	switch {
 	case kind.Kind == "Namespace" || kind.Kind == "CustomResourceDefinition":
@@ -68,6 +69,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 	// Otherwise, a crash in between could leave old objects that are never pruned.
 	interim := parseParent(inv.parent)
 	final := newParent()
+	// If no agent has ever run, the record of the Nodes with the CNI plugin cannot have missed one.
 	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.hadAgents(inv)
 	final.nodeRecordComplete = interim.nodeRecordComplete
 
@@ -101,6 +103,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 			id := memberID(o)
 			final.digests[id] = appliedDigest(inv.members[id])
 			if inv.deferred.Has(id) {
+				// The object's drift is corrected later. Keep the old digest, so that the drift is still detected then.
 				final.digests[id] = inv.recordedDigest(id)
 			}
 		}
@@ -141,7 +144,9 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 	}
 
 	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
+	// The write corrects drift if the same manifest was applied before, and someone has changed or deleted the object.
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
+
 	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
 	// it must not be reported as restoring a deleted object.
 	shouldHaveExisted := s.specWasApplied() && id != canaryID
@@ -169,7 +174,8 @@ func (s *scope) specWasApplied() bool {
 	return applied.ObservedGeneration == s.installation.Generation && applied.Reason == v1alpha1.AetherAppliedReason
 }
 
-// removeMembers deletes members of the ApplySet in reverse stage order, and returns the display name of the last one.
+// removeMembers deletes members of the ApplySet in reverse stage order. It returns the display name of the last one
+// that is deleted or terminating, for an uninstall to wait for, or "" if there is none.
 // Within a stage, sorting by ID deletes RBAC permissions before the admission policies that restrict them.
 // Objects that are already terminating are skipped, and those that must be kept only leave the ApplySet.
 // foreignAgent may be nil.
@@ -180,6 +186,7 @@ func removeMembers(ctx context.Context, live client.Client, objects map[string]c
 	for _, id := range slices.SortedFunc(maps.Keys(objects), order) {
 		o := objects[id]
 		keep := mustKeep(o, foreignAgent)
+		// The client needs the object without its wrapper, and must not modify the cache.
 		if cached, ok := o.(cachedObject); ok {
 			o = cached.DeepCopyObject().(client.Object)
 		}

@@ -169,6 +169,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	installation := &v1alpha1.AetherInstallation{}
 	if err := r.Client.Get(ctx, req.NamespacedName, installation); err != nil {
+		// A read from the cache fails if the AetherInstallation is gone, so drop what is kept in memory for it.
 		r.progress.Forget(req.NamespacedName)
 		state, ok := r.states.LoadAndDelete(req.NamespacedName)
 		if ok {
@@ -215,6 +216,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	s.summarizeStatus()
+	// Set the Stalled condition for a lasting failure, or requeue for the time when it becomes one.
 	result = status.Stall(installation, result)
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, s.original, installation, result)
 	return result, errors.Join(err, statusErr)
@@ -232,6 +234,7 @@ func reserveStatusWriteBudget(ctx context.Context) (context.Context, context.Can
 	return context.WithDeadline(ctx, deadline.Add(-statusWriteBudget))
 }
 
+// reconcile chooses between uninstalling and installing. It installs nothing in a missing or terminating Cluster.
 func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, error) {
 	name := s.installation.Spec.ClusterName
 	switch {
@@ -247,7 +250,8 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, err
 	return r.reconcileNormal(ctx, s)
 }
 
-// reconcileNormal applies the spec to the workload cluster and sets the conditions.
+// reconcileNormal applies the spec to the workload cluster and sets the conditions. It returns after each patch of the
+// metadata, because the patch triggers the next reconcile.
 func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusAction, error) {
 	// `clusterctl move` only moves the AetherInstallation if the Cluster owns it.
 	owner := metav1.OwnerReference{
@@ -269,6 +273,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
 		return updateStatus, err
 	}
+	// The manager has only the manifests of its own release, and the AetherAddon decides when a Cluster gets them.
 	if !s.currentRelease {
 		return updateStatus, r.observeOtherRelease(ctx, s)
 	}
@@ -344,7 +349,7 @@ func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inve
 
 	applied := metav1.ConditionTrue
 	format := "Release %s stays installed until AetherAddon %s rolls out the current release, %s, to this Cluster"
-	if inv.parent == nil {
+	if inv.parent == nil { // Without the ApplySet parent ConfigMap, Aether counts as not installed.
 		applied = metav1.ConditionFalse
 		format = "Release %s can no longer be installed; waiting for AetherAddon %s to roll out the current release, %s, to this Cluster"
 	}

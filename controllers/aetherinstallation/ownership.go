@@ -65,7 +65,8 @@ type installedAgents struct {
 	foreign *appsv1.DaemonSet
 }
 
-// readAgents finds the agents in all namespaces, because a Helm release can have any name and namespace.
+// readAgents finds the agents in all namespaces, because a Helm release can have any name and namespace. An agent is
+// foreign if it has Aether's name or Pod label but is not this provider's DaemonSet, as in the Aether service mesh.
 func readAgents(ctx context.Context, live client.Reader) (installedAgents, error) {
 	var found installedAgents
 	for page, err := range workload.ListPages[appsv1.DaemonSetList](ctx, live) {
@@ -97,7 +98,8 @@ func isOwnAgent(ds *appsv1.DaemonSet) bool {
 	return hasVolume && agentImage(pod) != ""
 }
 
-// findConflict returns a message that names an object beside which the desired objects must not be applied, or "".
+// findConflict returns a message that explains why nothing may be applied, or "". Another Aether agent is always a
+// conflict. Another owner's object with the name of a desired one is a conflict only before the first installation.
 func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inventory, agents installedAgents, desired []*unstructured.Unstructured) (string, error) {
 	if agents.foreign != nil {
 		owner, err := describeOwner(ctx, live, agents.foreign)
@@ -126,6 +128,7 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 // findForeignObject returns an object of another owner that a first installation would overwrite, or nil. The Namespace
 // may have any owner, because it is never deleted.
 func findForeignObject(ctx context.Context, live client.Reader, inv *inventory, desired []*unstructured.Unstructured) (client.Object, error) {
+	// The ApplySet parent ConfigMap is written too, but is not among the desired objects.
 	if inv.parent == nil {
 		o, err := getMetadata(ctx, live, configMapKind, parentKey)
 		if err != nil {
@@ -195,7 +198,7 @@ func mustKeep(o client.Object, foreignAgent *appsv1.DaemonSet) bool {
 	case foreignAgent == nil:
 		return false
 	default:
-		return runsAs(foreignAgent, o) || otherManagers(o).Len() > 0
+		return runsAs(foreignAgent, o) || otherManagers(o).Len() > 0 // The other agent may depend on it.
 	}
 }
 

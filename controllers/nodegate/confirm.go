@@ -35,7 +35,8 @@ import (
 var errOutdated = errors.New("the cached objects are outdated")
 
 // dropUnconfirmed returns the changes without the releases that lack evidence, and the reasons for dropping them.
-// A release that is past its deadline needs no evidence.
+// A release is the removal of a taint. Past the Node's deadline it is kept, marked as unconfirmed, if a failing
+// request or watch prevents the confirmation. A gate that cannot read would otherwise hold the Node forever.
 func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
 		err := w.confirm(ctx, change)
@@ -68,7 +69,7 @@ func isPastDeadline(in gate.Input) bool {
 func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	switch {
 	case !c.decision.Remove || c.decision.Phase == gate.PhaseExpired:
-		return nil
+		return nil // Only a removal needs evidence, and one at the deadline relies on none.
 	case c.decision.Phase == gate.PhaseAgentReady:
 		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
 	case c.hasFailingWatch:
@@ -97,7 +98,8 @@ func confirmDaemonSets(ctx context.Context, live client.Reader, c taintChange) e
 	return nil
 }
 
-// confirmAgents repeats a decision with the current state of the agents that were Ready.
+// confirmAgents repeats a decision with the current state of the agents that were Ready. It returns errOutdated if the
+// taint would no longer be removed.
 func confirmAgents(ctx context.Context, live client.Reader, c taintChange) error {
 	in := c.in
 	in.Agents = slices.Clone(in.Agents)
@@ -118,7 +120,8 @@ func confirmAgents(ctx context.Context, live client.Reader, c taintChange) error
 	return nil
 }
 
-// readAgent reads the cached Pods of a DaemonSet on a Node from the API server, and the CSINode if it is required.
+// readAgent reads those Pods of an agent that the cache knows again from the API server, and the CSINode if it is
+// required. It lists them by name, which needs only the permissions of the watches.
 func readAgent(ctx context.Context, live client.Reader, node string, ds requiredDaemonSet, cached []gate.Pod) (gate.Agent, error) {
 	var pods []corev1.Pod
 	for _, pod := range cached {

@@ -79,6 +79,8 @@ type gatedCluster struct {
 	cleanups map[types.UID]error
 }
 
+// newGatedCluster returns a gatedCluster without gates or a connection. Its queue shuts down when ctx ends or stop is
+// called.
 func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
 	w := &gatedCluster{
 		cluster:    cluster,
@@ -130,8 +132,8 @@ func (w *gatedCluster) gateWithKey(key gate.Key) *runningGate {
 	return nil
 }
 
-// refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. The caller
-// must hold the lock.
+// refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. Until
+// Nodes and DaemonSets have been listed, it only marks the gates as not synced. The caller must hold the lock.
 func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.synced = false
@@ -156,6 +158,7 @@ func (w *gatedCluster) refresh() {
 		g.matchDaemonSets(daemonSets)
 	}
 
+	// Turn off each gate whose taint would block a Pod that is needed to remove it.
 	checkTolerations(withAether(w.gates, daemonSets), w.conn.managerPod)
 	w.updateWatches()
 	for _, g := range w.gates {
@@ -188,7 +191,7 @@ func (w *gatedCluster) observeNode(node *corev1.Node) {
 
 	if util.IsNodeReady(node) {
 		if w.readyNodes.Len() == 0 {
-			w.enqueueAll() // The cold start is over.
+			w.enqueueAll() // Gates add no taint while no Node is Ready, so each decision may change now.
 		}
 		w.readyNodes.Insert(node.Name)
 	} else {

@@ -119,6 +119,7 @@ type renderResult struct {
 	err     error
 }
 
+// renderCached is like render, but reuses the result for the same input, even if that result is an error.
 func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	spec.DeletionPolicy = "" // The policy does not affect the manifests, so keep it out of the cache key.
 	key := codec.Encode([]any{dir, spec})
@@ -137,6 +138,8 @@ func (r *Renderer) renderCached(dir string, spec v1alpha1.AetherSpec) ([]*unstru
 	return objects, err
 }
 
+// render builds the kustomization in dir for a spec. It annotates each object with a hash of its content, which tells
+// the controller when to apply the object again. The caller must hold kustomizeMu.
 func (r *Renderer) render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error) {
 	if err := r.validatePatches(spec.Patches); err != nil {
 		return nil, err
@@ -271,7 +274,7 @@ const (
 	fieldsDir   = "chosen"
 )
 
-// build runs the equivalent of `kustomize build dir` in memory.
+// build runs the equivalent of `kustomize build dir` in memory, with the spec's fields and then its patches applied.
 func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, error) {
 	files := filesys.MakeFsInMemory()
 	copyToMemory := func(name string, entry fs.DirEntry, err error) error {
@@ -282,6 +285,7 @@ func (r *Renderer) build(dir string, spec v1alpha1.AetherSpec) (resmap.ResMap, e
 		if err != nil {
 			return err
 		}
+		// Move the base aside. The patched layer takes its place, so that the uninstall overlay builds on that layer.
 		if path.Dir(name) == names.BaseDir {
 			name = path.Join(embeddedDir, path.Base(name))
 		}

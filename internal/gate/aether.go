@@ -46,7 +46,7 @@ func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node
 		}
 	}
 
-	lasting := withoutTaints(node, func(t corev1.Taint) bool { return isTemporary(node, t) })
+	lasting := withoutTaints(node, func(t corev1.Taint) bool { return mayBeTemporary(node, t) })
 	return ShouldRunAgent(ds, lasting)
 }
 

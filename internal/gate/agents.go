@@ -50,7 +50,7 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 		if t.Key == string(k) {
 			return false // A Pod that this gate's own taint blocks would never start.
 		}
-		return isTemporary(node, t) || t.Key == TaintKey
+		return mayBeTemporary(node, t) || t.Key == TaintKey
 	}
 	obstacles := slices.DeleteFunc(slices.Clone(node.Spec.Taints), onlyDelaysPod)
 	return runsOn(a.DaemonSet, node, obstacles)
@@ -77,7 +77,7 @@ func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
 func lastingTaints(node *corev1.Node) []corev1.Taint {
 	var lasting []corev1.Taint
 	for _, t := range node.Spec.Taints {
-		goesAway := isTemporary(node, t) || t.Key == TaintKey
+		goesAway := mayBeTemporary(node, t) || t.Key == TaintKey
 		if !goesAway && blocksScheduling(&t) {
 			lasting = append(lasting, t)
 		}
@@ -134,7 +134,7 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // A taint that only looks like a gate's is kept. It may last forever, and Aether's taint has no deadline.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 	return withoutTaints(node, func(t corev1.Taint) bool {
-		if isTransient(t) {
+		if isLifecycleTaint(t) {
 			return true
 		}
 		if !mayBelongToGate(node, t) {
@@ -166,6 +166,7 @@ func TaintAnnotations(node *corev1.Node) map[string]string {
 	}
 
 	for _, t := range node.Spec.Taints {
+		// A NodeGate's record shows that the gate will remove this taint.
 		name := Key(t.Key).Annotation()
 		if node.Annotations[name] != "" {
 			metav1.SetMetaDataAnnotation(&kept, name, node.Annotations[name])
@@ -184,8 +185,10 @@ func isDeclared(node *corev1.Node, key string) bool {
 	return slices.ContainsFunc(owned, func(t v1alpha1.NodeTaint) bool { return t.Key == key })
 }
 
-func isTemporary(node *corev1.Node, t corev1.Taint) bool {
-	return isTransient(t) || mayBelongToGate(node, t)
+// mayBeTemporary reports whether a taint is expected to go away, also if it only looks like a NodeGate's. It is false
+// for Aether's taint.
+func mayBeTemporary(node *corev1.Node, t corev1.Taint) bool {
+	return isLifecycleTaint(t) || mayBelongToGate(node, t)
 }
 
 // mayBelongToGate reports whether a NodeGate can have the key of the taint. Callers handle Aether's key themselves.
@@ -194,8 +197,8 @@ func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
 	return looksLikeGate && !isDeclared(node, t.Key)
 }
 
-// isTransient reports whether the taint reflects a Node condition, or a stage of the Node's start or shutdown.
-func isTransient(t corev1.Taint) bool {
+// isLifecycleTaint reports whether the taint reflects a Node condition, or a stage of the Node's start or shutdown.
+func isLifecycleTaint(t corev1.Taint) bool {
 	reflectsCondition := strings.HasPrefix(t.Key, "node.kubernetes.io/")
 	isStarting := isUninitialized(t) || t.Key == v1alpha1.PendingTaint
 	if reflectsCondition || isStarting {

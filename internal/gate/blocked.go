@@ -74,6 +74,7 @@ func (u Untolerated) String() string {
 func (k Key) FindUntolerated(agents []Agent, node *corev1.Node) []Untolerated {
 	var found []Untolerated
 	for _, a := range agents {
+		// No taint is to blame if the DaemonSet would skip the Node even without taints.
 		if k.WaitsFor(a, node) || !runsOn(a.DaemonSet, node, nil) {
 			continue
 		}

@@ -47,6 +47,7 @@ func HasCondition(node *corev1.Node, required v1alpha1.NodeGateCondition) bool {
 }
 
 // unmetConditions returns the required conditions that do not count, and whether one of them has the wrong status.
+// A condition with the right status does not count until it has had a heartbeat since the last reboot.
 func (in Input) unmetConditions() (unmet []v1alpha1.NodeGateCondition, mismatch bool) {
 	for _, required := range in.Conditions {
 		if !HasCondition(in.Node, required) {

@@ -103,7 +103,8 @@ type Decision struct {
 	State NodeState
 }
 
-// Decide determines whether to add or remove a Node's startup taint. The first matching case wins.
+// Decide determines whether to add or remove a Node's startup taint. The first matching case sets the phase.
+// The caller writes the taint, and stores the returned state for the next call.
 func Decide(in Input) Decision {
 	agents := in.eligibleAgents()
 	d := in.collectEvidence(agents)
@@ -130,6 +131,7 @@ func Decide(in Input) Decision {
 		d.Phase = PhaseNeverReady
 		d.RequeueAfter = max(remaining, 0)
 	case in.ColdStart:
+		// No Node is Ready, and the taint could block an operator that the agent needs.
 		d.Phase = PhaseColdStart
 		d.RequeueAfter = RecheckInterval
 	case in.needsStartupTaint(d):
@@ -138,6 +140,7 @@ func Decide(in Input) Decision {
 	case !d.down: // A Ready status predates the last boot, or is too recent.
 		d.Phase = PhaseStarting
 	case HasNotReadyTaint(in.Node):
+		// The taint of Kubernetes already keeps Pods off the Node.
 		d.Phase = PhaseNodeNotReady
 	case remaining > 0:
 		d.Phase = PhaseMissing
@@ -160,6 +163,7 @@ func Decide(in Input) Decision {
 	if d.AddReason == "" {
 		d.RequeueAfter = Sooner(d.RequeueAfter, in.untilNextChange(d))
 	}
+	// A Node that was released at its deadline accepts Pods without an agent, unless it is unreachable.
 	if d.Phase == PhaseExpired && !IsUnreachable(in.Node) {
 		d.State.HeldOpenBy = d.Phase
 		d.State.EventEmitted = in.State.EventEmitted
@@ -187,7 +191,8 @@ func (in Input) wasInUseBefore(s NodeState, agents []Agent) bool {
 	return s.Startup.finished && in.hasNewRequirement(s)
 }
 
-// needsStartupTaint reports whether the Node must have the taint regardless of the grace period and MaxGated.
+// needsStartupTaint reports whether the Node is still starting after it joined or rebooted, and so must have the
+// taint regardless of the grace period and MaxGated.
 func (in Input) needsStartupTaint(d Decision) bool {
 	startup := d.State.Startup
 	switch {
@@ -196,7 +201,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 	case d.State.removals > 0:
 		return false // Someone else has removed the taint, so the grace period applies.
 	case in.Held:
-		return true // A held Node has never been open to Pods.
+		return true // holdUntilTainted has kept Pods off the Node since it registered.
 	case startup.finished:
 		return false
 	default:
@@ -218,6 +223,8 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 
 	switch d.Phase {
 	case PhaseNotEligible:
+		// The Node may soon need an agent after all: a label may arrive, or the DaemonSet may be recreated. A Node that
+		// registered with the taint waits longer for a DaemonSet that has yet to be installed.
 		delay := ineligibleDelay
 		awaitsInstallation := !addedByGate && in.DaemonSetMissing
 		if awaitsInstallation && in.Exclusion(in.Node) == "" {
@@ -261,7 +268,7 @@ func (in Input) untilNextChange(d Decision) (delay time.Duration) {
 	for _, agent := range d.WaitingFor {
 		for _, pod := range agent.Pods {
 			if pod.Ready {
-				delay = Sooner(delay, d.State.Startup.untilCounts(agent, pod, in.Now))
+				delay = Sooner(delay, d.State.Startup.untilPodCounts(agent, pod, in.Now))
 			}
 		}
 	}

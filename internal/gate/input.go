@@ -121,7 +121,8 @@ func (in Input) eligibleAgents() []Agent {
 	return eligible
 }
 
-// shouldRun reports whether an agent should run on the Node.
+// shouldRun reports whether an agent should run on the Node. Aether's guard (AgentRemovesTaint) asks only whether the
+// DaemonSet would place a Pod there. A NodeGate also counts a Pod that is already bound.
 func (in Input) shouldRun(agent Agent) bool {
 	switch {
 	case !agent.DaemonSet.DeletionTimestamp.IsZero():
@@ -148,14 +149,16 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		agents = nil
 	}
 
+	// Once per boot, note which Ready status is left over from before it.
 	if !s.Startup.evaluated {
 		s.Startup.evaluated = true
 		s.Startup.staleReadyAt = in.lastStaleReadyTime()
 	}
 
+	// The Node also waits for an agent whose Ready status does not count yet, but that agent is not down.
 	var down []Agent
 	for _, agent := range agents {
-		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilCounts(agent, pod, in.Now) == 0 }
+		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilPodCounts(agent, pod, in.Now) == 0 }
 		if agent.IsDown() {
 			down = append(down, agent)
 		}
@@ -185,6 +188,7 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		s.IneligibleSince = in.Now
 	}
 
+	// The grace period does not run while the Node itself is not Ready.
 	s.MissingSince = time.Time{}
 	if d.down && !HasNotReadyTaint(in.Node) {
 		s.MissingSince = in.missingSince(down)
@@ -206,7 +210,7 @@ func (in Input) failedSinceInstallation(down []Agent) bool {
 			return false
 		}
 	}
-	return len(down) > 0 && !in.Since.IsZero()
+	return len(down) > 0 && !in.Since.IsZero() // Aether's guard has no Since, and uses InReadyHistory instead.
 }
 
 // Startup describes the most recent time that a Node joined the cluster or rebooted.
@@ -229,13 +233,13 @@ func (s Startup) NeedsTaint(now time.Time) bool {
 	return !s.tainted && now.Before(s.At.Add(startupWindow))
 }
 
-// untilCounts returns the time until a Ready Pod counts as Ready, or zero if it does. A Pod that became Ready
+// untilPodCounts returns the time until a Ready Pod counts as Ready, or zero if it does. A Pod that became Ready
 // before the Node joined or rebooted counts only after startupWindow.
 //
 // The kubelet marks a Pod unready before restarting its containers, so a restarted agent gets a newer
 // Ready timestamp. staleReadyAt misses a status that a watch delivers late, so the timestamp is also compared
 // with the first heartbeat of the boot. All three come from the Node's clock, so clock skew does not matter.
-func (s Startup) untilCounts(agent Agent, pod Pod, now time.Time) time.Duration {
+func (s Startup) untilPodCounts(agent Agent, pod Pod, now time.Time) time.Duration {
 	from := now
 	isLeftOver := !pod.since.After(s.staleReadyAt) || pod.since.Before(s.firstHeartbeat)
 	if isLeftOver {
@@ -262,7 +266,7 @@ func (in Input) lastStaleReadyTime() (latest time.Time) {
 	return latest
 }
 
-// missingSince returns the time since which the given agents have been down.
+// missingSince returns the time since which the given agents have been down, which is the start of the grace period.
 func (in Input) missingSince(down []Agent) time.Time {
 	switch {
 	case !in.State.MissingSince.IsZero():

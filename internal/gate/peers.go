@@ -32,6 +32,7 @@ type placement struct {
 	lastingTaints Names
 }
 
+// placementOf returns what [Store.HasReadyPeer] needs to tell whether one Node can take the Pods of another.
 func placementOf(node *corev1.Node) placement {
 	var names []string
 	for _, t := range lastingTaints(node) {
@@ -63,7 +64,7 @@ func (c peerCounts) add(s NodeState, delta int) {
 }
 
 // HasReadyPeer reports whether the agents are ready on a Node that accepts Pods and has no lasting taint that the
-// given Node lacks.
+// given Node lacks. Whatever the given Node's agent depends on can run on such a peer, so the taint causes no deadlock.
 func (store *Store) HasReadyPeer(s NodeState) bool {
 	store.mu.Lock()
 	defer store.mu.Unlock()

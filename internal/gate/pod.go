@@ -106,7 +106,7 @@ func (a Agent) Explain() (pod, message string) {
 }
 
 // lastPossibleReadyTime returns the latest time at which an unready or terminating Pod could still
-// have counted as Ready.
+// have counted as Ready. For a Pod without a Ready condition, that is its creation.
 func lastPossibleReadyTime(pod *corev1.Pod) time.Time {
 	ready := Readiness(pod)
 	until := ready.LastTransitionTime.Time

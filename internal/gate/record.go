@@ -112,7 +112,8 @@ func (s NodeState) encode(tainted bool) string {
 		r.StaleReadyAt = stored(start.staleReadyAt)
 	}
 
-	// A failure is recorded only with the taint, so that a rolling update writes no Node.
+	// If an agent fails after the Node's start, the deadline is recorded only with the taint. A rolling update of
+	// the agents would otherwise write every Node.
 	isWaiting := tainted || !start.finished
 	if isWaiting && !start.expired {
 		r.WaitingSince = stored(start.since)

@@ -65,8 +65,8 @@ type NodeState struct {
 	Eligible, AgentReady, EverReady bool
 	// readyWith holds a NodeGate's requirements at the time when the Node was last ready.
 	readyWith Names
-	// sources is 0 if a NodeGate does not apply to the Node. Otherwise it is 1 plus the number of its DaemonSets there.
-	sources int
+	// targetedBy is 0 if a NodeGate does not apply to the Node. Otherwise it is 1 plus the number of its DaemonSets there.
+	targetedBy int
 	// IneligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
 	IneligibleSince time.Time
 	// MissingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the agent
@@ -103,7 +103,8 @@ func HasNotReadyTaint(node *corev1.Node) bool {
 	})
 }
 
-// add includes a Node in the counts if delta is 1, and removes it if delta is -1.
+// add includes a Node in the counts if delta is 1, and removes it if delta is -1. Nodes that are not Ready are left out,
+// so that the loss of a zone does not distort MaxGated.
 func (c *Counts) add(s NodeState, delta int) {
 	if !s.Eligible || s.nodeNotReady {
 		return
@@ -148,12 +149,14 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 			bootID:  boot,
 			Startup: Startup{At: node.CreationTimestamp.Time, Reason: ReasonNewNode},
 		}
+		// A Node that appears after the initial evaluation has just joined.
 		if store.Initialized.Load() {
 			s.Startup.At = now
 		}
 		s.restore(node.Annotations[key.Annotation()])
 	}
 
+	// A NodeGate does not taint a Node whose start it missed, unless something is known to be down.
 	startedEarlier := s.Startup.restored || now.Sub(s.Startup.At) > startupWindow
 	unobserved := !known && startedEarlier
 
@@ -176,6 +179,7 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		s.WrittenVersion = ""
 	}
 
+	// s.off still describes the previous version, so the last update of onSince is the Node's return.
 	if s.off {
 		s.onSince = now
 	}
@@ -191,6 +195,7 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 			s.GatedSince = cmp.Or(key.TaintedSince(node, known, now), now)
 		}
 	case !outdated && !s.GatedSince.IsZero():
+		// The taint is gone. Each removal by someone else delays a NodeGate's next taint; see graceEnd.
 		removedByOthers := !s.removing && !rebooted
 		if removedByOthers {
 			s.removals++
@@ -311,7 +316,8 @@ func (s NodeState) GatedFor(now time.Time) time.Duration {
 }
 
 // GatedStats returns the number of Nodes with the startup taint and their longest [NodeState.GatedFor]. The
-// map counts, by reason, the Nodes that stay untainted although their agent is missing.
+// map counts, by reason, the Nodes that stay untainted although their agent is missing. Its empty key counts the
+// other untainted Nodes.
 func (store *Store) GatedStats(now time.Time) (nodes int, longest time.Duration, held map[Phase]int) {
 	store.mu.Lock()
 	defer store.mu.Unlock()

@@ -52,16 +52,18 @@ func (w wait) Waited(now time.Time) time.Duration {
 	}
 }
 
-// trackWait updates whether the Node is starting, and the progress of its deadline.
+// trackWait updates whether the Node is starting, and the progress of its deadline, at which a NodeGate releases it
+// without Ready agents. Unless the user has set a timeout, the deadline only serves to end a deadlock.
 func (in Input) trackWait(s *NodeState, agents []Agent) {
+	// Remember which requirements the Node has met, so that adding one does not taint a working Node.
 	lacksReadyWith := s.EverReady && s.readyWith == ""
 	if s.AgentReady || lacksReadyWith {
 		s.readyWith = in.Requirements
 	}
 
-	s.sources = 0
+	s.targetedBy = 0
 	if s.Eligible {
-		s.sources = 1 + len(agents)
+		s.targetedBy = 1 + len(agents)
 	}
 
 	w := &s.Startup.wait
@@ -78,6 +80,7 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 		return
 	}
 
+	// Without an earlier evaluation or a record, only the ages of the start and the taint show how far the Node is.
 	hasNoHistory := !in.State.evaluated && !w.restored
 	switch {
 	case hasNoHistory:
@@ -101,7 +104,7 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 
 	w.runClock(in.Now, IsUnreachable(in.Node))
 	if dependsOnPeers && in.PeersUnknown {
-		return
+		return // A ready peer may still be found, so the deadline must not expire yet.
 	}
 
 	overdue := w.pausedAt.IsZero() && w.Waited(in.Now) >= in.Deadline()
@@ -114,10 +117,10 @@ func (in Input) hasBecomeTargeted(s NodeState) bool {
 	if !in.State.evaluated && s.EverReady {
 		return false // The Node's record does not say what applied to it when it was ready.
 	}
-	return s.sources > in.State.sources && !in.hasNewRequirement(s)
+	return s.targetedBy > in.State.targetedBy && !in.hasNewRequirement(s)
 }
 
-// runClock starts, pauses or resumes the deadline.
+// runClock starts, pauses or resumes the deadline. The length of a pause does not count as waiting.
 func (w *wait) runClock(now time.Time, paused bool) {
 	if w.since.IsZero() || w.since.After(now) {
 		w.since = now
