@@ -122,7 +122,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 }
 
 // Reconcile updates the taints of one ScheduledMachine's Node to match the spec, and reports the result in the
-// status.
+// status. It also uncordons the Node after a cancelled drain.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
 	err := r.Client.Get(ctx, req.NamespacedName, sm)
@@ -162,7 +162,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.
-// notices holds the keys of the shutdownNotice taints that are due. The stage is also running if there is no Machine.
+// notices holds the keys of the shutdownNotice taints that are due. Without a Machine, the stage is [running].
 func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects, notices []string) (ctrl.Result, error) {
 	stage := r.stageOf(objects)
 	if stage != running {
@@ -284,7 +284,8 @@ func isFrozenOrDeleting(objects inputs.Objects) bool {
 	case !sm.DeletionTimestamp.IsZero() || pause.Freezes(objects.Cluster, sm):
 		return true
 	case objects.Machine == nil:
-		// Every kind of pause counts here: it stops the updates of the status that tells a restored host from a leftover Node.
+		// Every kind of pause counts here. Only a current status distinguishes the Node of a restored host from a
+		// leftover Node, and a pause stops the updates of that status.
 		return annotations.HasPaused(sm)
 	default:
 		return annotations.HasPaused(objects.Machine)

@@ -79,7 +79,9 @@ type Reconciler struct {
 // Reconcile creates, updates or deletes the Machine of one ScheduledMachine to match its schedule, and
 // updates the status.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
-	r.computed.Delete(req.NamespacedName) // If the cache lacks that status, its event must repeat this reconcile.
+	// Stop ignoring the watch event for the previous status write. If the cache does not show that write yet, this
+	// reconcile reads a stale status and must be repeated.
+	r.computed.Delete(req.NamespacedName)
 	sm := &v1alpha1.ScheduledMachine{}
 	err := r.Client.Get(ctx, req.NamespacedName, sm)
 	if err != nil || !index.Ours(sm, r.WatchFilterValue) {
@@ -135,7 +137,8 @@ func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 	return s, false, err
 }
 
-// reconcilePaused neither creates nor deletes a Machine. It requeues at the next transition, which changes the verdict.
+// reconcilePaused neither creates nor deletes a Machine. It requeues at the next schedule transition, to update the
+// verdict in the status.
 // A pause also applies during a deletion: `clusterctl move` must not lead to a new finalizer or a deleted Machine in
 // the source cluster.
 func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctrl.Result, error) {

@@ -43,7 +43,7 @@ const cacheRetry = 500 * time.Millisecond
 const computedTTL = time.Minute
 
 // report writes the status for the snapshot and the result with which the steps have ended, and returns when to
-// reconcile again.
+// reconcile again. fault explains why there was no usable Node before the steps, which may have deleted the Machine.
 func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.Fault, result decide.Result) (ctrl.Result, error) {
 	switch {
 	case state.IsDeleting(s.ScheduledMachine) && len(s.ScheduledMachine.Finalizers) == 0:

@@ -66,8 +66,8 @@ func (d *Declaration) awaitsHeldNode() bool {
 	return d.NodeRef == nil && !d.Machine.Status.NodeRef.IsDefined()
 }
 
-// reportNoNode reports that the Machine has no Node. A held Node with the name of its host counts as its own, because
-// the hold can be what keeps that Node from getting a providerID.
+// reportNoNode reports that the Machine has no Node. If a new Node has the name of the Machine or its host, and the
+// holdUntilTainted startup taint, it reports that Node as held: the taint can keep it from getting a providerID.
 func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
 	var name string
 	if d.awaitsHeldNode() {

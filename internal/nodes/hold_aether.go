@@ -74,8 +74,9 @@ func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node)
 	return agent, nil
 }
 
-// withAetherTaint adds Aether's startup taint to a plan that ends the hold before the agent is Ready. The guard
-// cannot do that on a cluster's first Node, because it does not run until the hold has ended.
+// withAetherTaint adds Aether's startup taint to a plan that removes the holdUntilTainted startup taint before the
+// agent is Ready. Aether's guard controller cannot add it on a cluster's first Node, because the guard does not run
+// until the hold has ended.
 func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taints.Plan {
 	if d.aether == nil {
 		return plan

@@ -48,8 +48,8 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 	return d.reportIfFailed(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteOrphanAndReport(ctx, d) }))
 }
 
-// deleteOrphanAndReport deletes the Node in d.NodeRef if it is an orphan, and then reports that there is no Node.
-// If it returns an error, d.NodeRef stays for the retry.
+// deleteOrphanAndReport deletes the Node in d.NodeRef if it has outlived its Machine, and then reports that there is
+// no Node. If it returns an error, d.NodeRef stays for the retry.
 func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) error {
 	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {

@@ -31,7 +31,9 @@ func (d *Declaration) AddPoolTaints(t declared.Taints) {
 	// These taints stay on a Node that has them, but are not added.
 	d.Retained = slices.Concat(t.Ignored, t.Unstored)
 
-	if len(t.Unstored) > 0 { // The pool does not store them yet, so no event of the pool shows the deletion of their ScheduledPool.
+	// A ScheduledPool declares these taints, but has not stored them on the pool. Poll, because deleting that
+	// ScheduledPool would cause no watch event for the pool.
+	if len(t.Unstored) > 0 {
 		d.RecheckAfter = sizing.DefaultSettlingTime
 	}
 	if t.Incomplete != "" {

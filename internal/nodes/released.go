@@ -68,6 +68,7 @@ func (k *Keeper) Close(ctx context.Context, _ reconcile.Request, d *Declaration,
 	return d.reportIfFailed(result)
 }
 
+// shutdownOf adapts a Declaration to the shutdown package, which implements the deprecated Close and BlockingPods.
 func (k *Keeper) shutdownOf(d *Declaration) shutdown.Node {
 	return shutdown.Node{
 		Nodes:     &k.Nodes,

@@ -88,6 +88,7 @@ func (d *Declaration) isOlderThanMachine(node *corev1.Node) bool {
 }
 
 // findByName returns a matching Node without a providerID that has the name of the Machine or its host.
+// Cluster API cannot link such a Node to its Machine, so there is no nodeRef to follow.
 // known is false if the workload cluster could not be read.
 func (k *Keeper) findByName(ctx context.Context, d *Declaration, matches func(*corev1.Node) bool) (name string, known bool) {
 	known = k.Search(ctx, d.clusterKey(), func(ctx context.Context, cached client.Reader) error {

@@ -48,8 +48,8 @@ func Reopen(key string) func(*corev1.Node) {
 	}
 }
 
-// Closed reports whether a Node has a closing taint, and when the taint was added. The time is zero if the
-// taint has no timeAdded.
+// Closed reports whether a Node has the shutdownWhenIdle taint with the given key, and when the taint was added.
+// The time is zero if the taint has no timeAdded.
 func Closed(node *corev1.Node, key string) (since time.Time, closed bool) {
 	i := slices.IndexFunc(node.Spec.Taints, isNoScheduleWithKey(key))
 	if i < 0 {

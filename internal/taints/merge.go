@@ -22,8 +22,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// Merge combines an object's own taints with the taints that it inherits from its Cluster. If both declare the
-// same taint with different values, the object's own value is used and a conflict is returned.
+// Merge combines two lists of taints, such as an object's own and those that it inherits from its Cluster or pool.
+// If both have the same key and effect with different values, the value in own is used and a conflict is returned.
 func Merge(own, inherited []v1alpha1.NodeTaint) (all []v1alpha1.NodeTaint, clashes []Conflict) {
 	all = slices.Clone(own)
 	for _, taint := range inherited {

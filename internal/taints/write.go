@@ -113,8 +113,8 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 // Write calls change on a copy of the Node, patches the difference, and returns the updated Node. It sends
 // no request if nothing changed. owner is the field manager.
 //
-// node may come from a cache. Write is used for the shutdownWhenIdle taint
-// and Aether's startup taint, which are not tracked in the applied-taints annotation.
+// node may come from a cache. Write is used for changes that the applied-taints annotation does not track, such as
+// a cordon, the shutdownWhenIdle taint, and the startup taints of Aether and NodeGates.
 //
 // It has the same preconditions and errors as [Apply], but sends a merge patch. Server-side apply would also
 // change managedFields in a way that the admission policies for Aether's components reject.

@@ -85,7 +85,7 @@ func (n Node) IsStopped() bool {
 	}
 
 	// The Node is known neither to run nor to be dead. It counts only if Cluster API never linked it to a Machine,
-	// or if it was closed as left behind.
+	// or if it was tainted as left behind.
 	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
 	return wasNeverAdopted || n.isClosed
 }
@@ -254,7 +254,8 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	}
 }
 
-// runsOnOtherHost reports whether the provider of a Machine reports host names, and the Node has none of them in any domain.
+// runsOnOtherHost reports whether the Machine's addresses include host names, and none of them matches the Node's
+// name. The comparison ignores DNS domains.
 func runsOnOtherHost(machine *clusterv1.Machine, node string) bool {
 	hasHostName := false
 	for _, a := range machine.Status.Addresses {

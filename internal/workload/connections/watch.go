@@ -79,7 +79,8 @@ type nodeWatch struct {
 }
 
 // Next returns when to list or watch again. It gives up the connection with an error when the first attempt fails,
-// the kubeconfig changes or is rejected, or the cluster has been silent for too long.
+// the kubeconfig changes or is rejected, or the cluster has been unreachable for too long. Otherwise it also sets
+// w.patience, the response timeout of the next attempt.
 func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, error) {
 	pause := max(minRetryDelay-time.Since(last.Began), 0)
 	wasReached := !w.lastResponse.IsZero()

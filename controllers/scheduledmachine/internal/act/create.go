@@ -95,8 +95,9 @@ func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapsho
 	}
 }
 
-// checkMachineAccepted creates the Machine in a dry run. To save a request while many windows open, it relies on a
-// successful preflight check, unless the provider is known to depend on the Machine for deletion.
+// checkMachineAccepted creates the Machine in a dry run, so that no infrastructure object is created for a Machine
+// that would be rejected. To save a request while many windows open, it skips the dry run after a successful
+// preflight check, unless the provider is known to depend on the Machine for deletion.
 func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) error {
 	if s.Machine != nil {
 		return nil

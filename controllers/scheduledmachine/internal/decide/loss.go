@@ -72,7 +72,8 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 // replaced, and whose timeout has passed.
 func lossOfUnseenShutdown(s state.Snapshot) shutdown.Loss {
 	sm := s.ScheduledMachine
-	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil // An earlier release does not remove the condition.
+	// DrainBlocked alone does not prove a deletion, because a manager of an earlier release does not remove it.
+	wasDeleting := sm.Status.Outcome != nil && sm.Status.Outcome.UnwantedHosts != nil
 	isGone := s.Machine == nil || !state.IsDeleting(s.Machine)
 	if !wasDeleting || !isGone {
 		return shutdown.Loss{}

@@ -197,7 +197,7 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 // Confirm repeats all reads on the API server, so that a stale cache causes no deletion. If the user now asks for
 // something else than the cache shows, it returns the cached snapshot as [state.Outdated],
 // and the watch event for that change triggers the next reconcile.
-// It does not read the pool again, which decides about no Machine that has a host.
+// Only the pool is not read again, because a change of the pool never deletes a Machine that has a host.
 func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
 	outdated := cached
 	outdated.Freshness = state.Outdated
