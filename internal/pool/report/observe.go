@@ -311,6 +311,7 @@ type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, no
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read. If read is nil, a cordoned Node counts as missing.
+// Call it before [ComputeStatus], because [Observer.Observe] reads only the management cluster.
 func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}

@@ -39,7 +39,8 @@ func (l DrainLimit) Policy() shutdown.Policy {
 	return shutdown.Policy{DrainTimeout: &l.Timeout.Duration}
 }
 
-// RemainsOf returns what the timeouts have left on the host of a terminating Machine. now must be the real time.
+// RemainsOf returns the Pods and volumes that remain on the host of a terminating Machine because its drain or its wait
+// for volumes has timed out. now must be the real time.
 func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Remains {
 	remains := l.Policy().RemainsOf(m, now)
 	recorded := ShutdownOf(m)

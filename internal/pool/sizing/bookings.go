@@ -131,7 +131,7 @@ func (t Target) IsBooked() bool {
 }
 
 // IsRaisedBy reports whether the named peak is active, or has ended while the pool still has its size, for example
-// during the grace period.
+// during the grace period. The kubectl plugin uses it to find the ScheduledPools that keep a pool running.
 func (d Decision) IsRaisedBy(name string) bool {
 	raisedTo := d.in.State.seen.RaisedTo
 	return slices.ContainsFunc(d.Target.Sources, func(s Source) bool {
@@ -145,9 +145,11 @@ func (d Decision) IsRaisedBy(name string) bool {
 	})
 }
 
-// RaisedSize returns the size to which a running Booking raises the pool, unless something outranks it. It returns false
-// if the regular schedules alone ask for that size, both now and at an earlier time. Other Bookings do not count.
-// The earlier time lets a Booking keep waiting for the Nodes that it woke, although a regular window has opened since.
+// RaisedSize returns the size to which a running Booking raises the pool. That size ignores stops and pauses, so the
+// caller must check whether one of them blocks the Booking. It also ignores other Bookings.
+//
+// It returns false if the regular schedules alone ask for that size, both now and at the earlier time. A Booking that is
+// waiting for Nodes passes its start as that time, so it keeps waiting even if a regular window has opened since.
 func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (Size, bool) {
 	regular := slices.Clone(d.Target.Sources)
 	booked := slices.Clone(d.Target.Sources)
@@ -183,8 +185,9 @@ func (s Source) withActive(active bool) Source {
 	return s
 }
 
-// lostLeadTimeOfBooking reports whether a longer lead time, which the schedule has lost, had already started the pool
-// for a Booking. The stored next transition is then not the start of that Booking, but a later one or one that adds nothing.
+// lostLeadTimeOfBooking reports whether the pool was started early for a Booking by a learned lead time that the schedule
+// has since lost, for example in a rename. [settlingEnd] then keeps the pool from shrinking until it starts again.
+// The evidence is the stored next transition: it is later than the start for that Booking, or adds no replicas.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
 	if !s.hasBookings() || !s.LearnsLeadTime {
 		return false

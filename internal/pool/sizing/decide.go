@@ -280,6 +280,7 @@ func (c situation) apply(s State) State {
 
 // keepsMaximum reports whether one scheduled size replaces another between two transitions, and allows at least as many
 // replicas. The cause can be an edit, a Booking, a peak, or a tool that changes the own size of a hibernating pool.
+// Such a change does not remove the replicas that a user or another controller has added.
 func (c situation) keepsMaximum(s State) bool {
 	isTransition := c.transition || s.seen.Settling.Transition
 	if isTransition || s.wasResizedBelowHeldSize() {
@@ -302,14 +303,14 @@ func (c situation) raiseEnds(s State) bool { return c.Target.Raise.Max < s.seen.
 
 // recordAsApplied notes that the wanted size is no longer due.
 func (c situation) recordAsApplied(s State) State {
-	s.seen.Surplus = s.runningPeriods()
-	if c.missedWindow { // That window would have cancelled the grace period.
+	s.seen.Surplus = s.runningPeriods() // The period of an earlier release depends on s.Applied, which changes below.
+	if c.missedWindow {                 // That window would have cancelled the grace period.
 		s = s.withGracePeriodReset()
 	}
 
 	s.Applied = c.record()
 	s.seen.Own = c.Target.Own
-	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
+	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max) // settle lowers it after the grace period.
 	s.seen.Settling.Due = false
 	s.seen.Settling.Transition = false
 	if s.seen.Next.hasPassed(c.in.Now) {

@@ -183,7 +183,8 @@ func (d Decision) LastEdit() string {
 	return cmp.Or(d.NewEdit(), d.in.State.seen.Settling.Cause)
 }
 
-// nextSettling starts the settling time again if there are edits.
+// nextSettling returns the settling state to store on the pool. Each edit restarts the settling time, which delays a
+// scale-down that the edit causes.
 func nextSettling(s State, edits []edit, t Target, in Input) settling {
 	next := s.seen.Settling
 	end := metav1.NewTime(settlingEnd(s, t, in))

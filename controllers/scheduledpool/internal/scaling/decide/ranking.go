@@ -42,7 +42,7 @@ type Member struct {
 }
 
 // Members returns the Machines that are not terminating.
-// The Pod count of a paused Machine counts as unknown.
+// The Pod count of a paused Machine is unknown, because the controller that counts Pods skips such a Machine.
 func (o *Observed) Members() (members []Member) {
 	for i := range o.Machines {
 		m := &o.Machines[i]
@@ -116,9 +116,9 @@ func (m Member) rank(why purpose) rank {
 	}
 }
 
-// sortByRank puts the Machine to remove first at the front. Within a rank, that is the one with the earliest deadline,
-// then one with a cordon, and then the one with the fewest Pods. A cordoned Node can still run Pods, so it has no rank
-// of its own, which would choose it before they are known to be protected.
+// sortByRank puts the Machine to remove first at the front. Within a rank, it prefers the earliest grace period, the most
+// notices, the earliest announced drain, a cordon, and then the fewest Pods. A cordon has no rank of its own, because
+// the Node would then be chosen before it is known whether its Pods are protected.
 func (o *Observed) sortByRank(members []Member, why purpose) {
 	for i := range members {
 		members[i].isCordoned = o.hasUnprotectedCordon(members[i].Machine)
@@ -173,7 +173,8 @@ func needsCounting(members []Member, surplus int) bool {
 }
 
 // planMarks returns the stages that make Cluster API delete the right Machines in a scale-down to the given replicas. It
-// returns nil if the Machines have these stages. Cluster API chooses among usable Nodes that no shutdown has chosen.
+// returns nil if the Machines have these stages. A surplus Machine is marked only if its shutdown has begun or its Node
+// accepts no Pods. Cluster API chooses the rest.
 //
 // The marks are set only just before the scale-down. An earlier mark could make Cluster API delete a busy Machine in
 // place of the one that the cluster-autoscaler has drained.
