@@ -101,7 +101,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		}
 	}
 
-	// The leader reports once that a Node is held open. If the state cannot be stored, the next reconcile reports it.
+	// The leader reports once that a Node stays untainted although its agent is missing. If the state cannot be
+	// stored, the next reconcile reports it.
 	isUnreported := d.State.HeldOpenBy != "" && !d.State.EventEmitted
 	emitEvent := isUnreported && r.isLeader()
 	if emitEvent {
@@ -211,7 +212,7 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 // taint if that is still needed. Cached objects are not enough: if the Pod cache lags behind the Node
 // cache, a Node whose agent has just recovered would be tainted again.
 func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate.Reason) (gate.Decision, error) {
-	// Only this cause is subject to maxClosed. The lock keeps two workers from both taking the last place.
+	// maxClosed limits only the taints for a missing agent. The lock keeps concurrent workers from exceeding it.
 	if cause == gate.ReasonAgentMissing {
 		r.limitMu.Lock()
 		defer r.limitMu.Unlock()

@@ -61,7 +61,8 @@ type Teller struct {
 	since, emittedAt time.Time
 }
 
-// Start polls until ctx is done. It implements manager.Runnable.
+// Start checks for a problem, such as a CNI configuration without Aether's plugin, until ctx is done. It
+// implements manager.Runnable.
 func (t *Teller) Start(ctx context.Context) error {
 	ticker := t.Clock.NewTicker(cmp.Or(t.Every, time.Second))
 	defer ticker.Stop()
@@ -77,14 +78,14 @@ func (t *Teller) Start(ctx context.Context) error {
 
 // poll emits an Event once the same problem has lasted for minProblemDuration, and repeats it at the interval Reminder.
 func (t *Teller) poll(ctx context.Context, now time.Time) {
-	result := t.Look()
-	if t.lastResult != result {
-		t.lastResult = result
+	problem := t.Look()
+	if t.lastResult != problem {
+		t.lastResult = problem
 		t.since = now
 		t.emittedAt = time.Time{}
 	}
 
-	problemPersists := result != "" && now.Sub(t.since) >= minProblemDuration
+	problemPersists := problem != "" && now.Sub(t.since) >= minProblemDuration
 	reportedRecently := now.Sub(t.emittedAt) < Reminder
 	if !problemPersists || reportedRecently {
 		return
@@ -96,7 +97,7 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 	}
 
 	t.emittedAt = now
-	t.Tell(t.Recorder, node, result)
+	t.Tell(t.Recorder, node, problem)
 }
 
 // Unchained emits a Warning that explains why new Pods do not go through aether-cni. The kubelet's

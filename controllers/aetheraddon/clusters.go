@@ -84,6 +84,7 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 
 // buildFleet sorts the Clusters of the AetherAddon's namespace into those that it manages, those that it selects but
 // another AetherAddon manages, and those that it has to release.
+// patchErr is the error from rendering spec.patches. If it is set, updates are suspended, but removals continue.
 func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon *v1alpha1.AetherAddon, patchErr error) (*fleet, error) {
 	var (
 		installations v1alpha1.AetherInstallationList

@@ -256,7 +256,9 @@ func (m *member) findUnavailableCause(needsConnection bool) string {
 		return "Aether needs Kubernetes 1.30 or later"
 	case !isConnected(m.cluster):
 		return "Cluster API has no connection to the workload cluster"
-	case m.isRemoving() && m.becameReady(): // The uninstall is stuck on a few nodes and must not block other Clusters.
+	case m.isRemoving() && m.becameReady():
+		// During a removal, becameReady means that the uninstall has finished on enough nodes. The remaining nodes
+		// must not block other Clusters.
 		return "the uninstall of Aether is still waiting for a few nodes"
 	case !m.leaving && hasNoAgentNodes:
 		// A Cluster may have no Nodes because all its Machines are outside their schedule. Skip the Cluster,

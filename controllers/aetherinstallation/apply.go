@@ -145,6 +145,7 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 
 	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
 	// The write corrects drift if the same manifest was applied before, and someone has changed or deleted the object.
+	// A digest covers the manifest and the set of fields that this controller owns, so another manager's edit changes it.
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
 
 	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
@@ -178,7 +179,7 @@ func (s *scope) specWasApplied() bool {
 // that is deleted or terminating, for an uninstall to wait for, or "" if there is none.
 // Within a stage, sorting by ID deletes RBAC permissions before the admission policies that restrict them.
 // Objects that are already terminating are skipped, and those that must be kept only leave the ApplySet.
-// foreignAgent may be nil.
+// foreignAgent may be nil. reason labels each deletion in the log and the metrics.
 func removeMembers(ctx context.Context, live client.Client, objects map[string]client.Object, foreignAgent *appsv1.DaemonSet, reason string) (last string, err error) {
 	stage := func(id string) int { return applyStage(objects[id].GetObjectKind().GroupVersionKind()) }
 	order := func(a, b string) int { return cmp.Or(stage(b)-stage(a), strings.Compare(a, b)) }

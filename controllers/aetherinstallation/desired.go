@@ -100,6 +100,7 @@ func hashNames(names []string) string {
 func podSpecPath(field string) []string { return []string{"spec", "template", "spec", field} }
 
 // templateContainers returns the containers and init containers of a workload for editing in place.
+// Callers use it to build the canary's containers and to replace the image for an uninstall.
 func templateContainers(workload *unstructured.Unstructured) []map[string]any {
 	var containers []map[string]any
 	for _, field := range []string{"initContainers", "containers"} {

@@ -40,7 +40,7 @@ var errOutdated = errors.New("the cached objects are outdated")
 func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
 		err := w.confirm(ctx, change)
-		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that is only mute catches up soon.
+		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that only lags catches up soon.
 		cannotConfirm := err != nil && !awaitsWatch
 		change.isUnconfirmed = cannotConfirm && isPastDeadline(change.in)
 		if err == nil || change.isUnconfirmed {
@@ -64,8 +64,9 @@ func isPastDeadline(in gate.Input) bool {
 	return gatedInThisBoot >= in.Deadline()
 }
 
-// confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can be
-// mute or failing, so the Ready agents are read again, or else the DaemonSets that exempt the Node.
+// confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can lag
+// without reporting an error, so confirm queries the API server. If the Node is released because its agents are Ready,
+// it reads their Pods. If the gate does not apply to the Node or its taint is not tolerated, it reads the DaemonSets.
 func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	switch {
 	case !c.decision.Remove || c.decision.Phase == gate.PhaseExpired:

@@ -134,6 +134,8 @@ func (w *gatedCluster) gateWithKey(key gate.Key) *runningGate {
 
 // refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. Until
 // Nodes and DaemonSets have been listed, it only marks the gates as not synced. The caller must hold the lock.
+//
+// It runs when the gates or a DaemonSet change, when a watch has synced, and after a disconnect.
 func (w *gatedCluster) refresh() {
 	for _, g := range w.gates {
 		g.synced = false

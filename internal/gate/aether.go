@@ -30,10 +30,11 @@ import (
 var AetherDaemonSet = types.NamespacedName{Namespace: names.Namespace, Name: names.Agent}
 
 // NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
-// that is older than the Node may have an outdated Ready status.
+// that is older than the Node may have an outdated Ready status. The manager calls it to add Aether's taint in the
+// write that ends holdUntilTainted, and to check whether a Machine's Node still waits for Aether.
 //
-// Every taint that may be a gate's is ignored, because a gate may not have written its record yet. If such a taint
-// lasts, the guard removes Aether's taint again.
+// Every taint that may belong to a NodeGate is ignored, because the gate may not have annotated the Node yet. If such
+// a taint lasts, the guard removes Aether's taint again.
 func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node) bool {
 	if !ds.DeletionTimestamp.IsZero() || UninstallsAether(&ds.Spec.Template.Spec) {
 		return false

@@ -30,6 +30,7 @@ const maxBlockedDaemonSets = 20
 
 // ExplainBlocked names the DaemonSets that only the gate's taint keeps off one of the Nodes, or returns "". The
 // Nodes need not have the taint. Such a DaemonSet gets no Pod, so a search for pending Pods would miss it.
+// The text appears in the NodeGate's status, and in messages about a Node that has never had Ready agents.
 func (k Key) ExplainBlocked(all []*appsv1.DaemonSet, nodes ...*corev1.Node) string {
 	var blocked []string
 	for _, ds := range all {
@@ -70,7 +71,8 @@ func (u Untolerated) String() string {
 		u.daemonSet.Namespace, u.daemonSet.Name, u.taint.ToString())
 }
 
-// FindUntolerated returns the taints because of which the gate does not wait for some of the agents on a Node.
+// FindUntolerated returns each lasting taint that keeps one of the agents off the Node. The gate does not wait for
+// such an agent, so its messages and `kubectl 5spot explain` name the taint.
 func (k Key) FindUntolerated(agents []Agent, node *corev1.Node) []Untolerated {
 	var found []Untolerated
 	for _, a := range agents {

@@ -155,14 +155,15 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		s.Startup.staleReadyAt = in.lastStaleReadyTime()
 	}
 
-	// The Node also waits for an agent whose Ready status does not count yet, but that agent is not down.
+	// The Node also waits for an agent whose Ready status predates the boot or is younger than minReadySeconds. Such
+	// an agent is not down, so it does not start the grace period.
 	var down []Agent
 	for _, agent := range agents {
-		counts := func(pod Pod) bool { return pod.Ready && s.Startup.untilPodCounts(agent, pod, in.Now) == 0 }
+		countsAsReady := func(pod Pod) bool { return pod.Ready && s.Startup.untilPodCounts(agent, pod, in.Now) == 0 }
 		if agent.IsDown() {
 			down = append(down, agent)
 		}
-		if agent.IsDown() || !slices.ContainsFunc(agent.Pods, counts) {
+		if agent.IsDown() || !slices.ContainsFunc(agent.Pods, countsAsReady) {
 			d.WaitingFor = append(d.WaitingFor, agent)
 		}
 	}

@@ -29,6 +29,7 @@ func NewNames(names ...string) Names {
 	return Names(strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), ","))
 }
 
+// isSubsetOf is used to compare the lasting taints of two Nodes, and a gate's requirements with those a Node has met.
 func (n Names) isSubsetOf(other Names) bool {
 	if n == "" || n == other {
 		return true

@@ -179,7 +179,7 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		s.WrittenVersion = ""
 	}
 
-	// s.off still describes the previous version, so the last update of onSince is the Node's return.
+	// s.off is true if the previous version was unreachable, so onSince stops advancing once the Node is reachable.
 	if s.off {
 		s.onSince = now
 	}

@@ -65,6 +65,9 @@ func IsInitializing(node *corev1.Node) bool {
 // Judge returns a NodeGate's verdict on a Node. A Node that loses the taint without evidence, for example at its
 // deadline, has not passed. A rollout would otherwise replace one working Machine at each deadline.
 // However, an untainted Node passes if the gate requires nothing of it, or if it was in use before the requirement.
+//
+// The verdict is reported in a condition of the Node's Machine. paused is true if the gate is paused and so removes
+// no taint.
 func Judge(in Input, paused bool) Verdict {
 	d := Decide(in)
 	tainted := in.Key.Tainted(in.Node)

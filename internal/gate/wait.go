@@ -53,7 +53,8 @@ func (w wait) Waited(now time.Time) time.Duration {
 }
 
 // trackWait updates whether the Node is starting, and the progress of its deadline, at which a NodeGate releases it
-// without Ready agents. Unless the user has set a timeout, the deadline only serves to end a deadlock.
+// without Ready agents. Unless the user has set a timeout, the deadline only serves to end a deadlock: an agent
+// depends on another Pod, such as its operator, and the taint keeps that Pod off every Node.
 func (in Input) trackWait(s *NodeState, agents []Agent) {
 	// Remember which requirements the Node has met, so that adding one does not taint a working Node.
 	lacksReadyWith := s.EverReady && s.readyWith == ""
