@@ -102,6 +102,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return report.Later(before, cacheRetry), nil
 	}
 
+	// Add the finalizer, or delete the ScheduledMachine if its Cluster has been deleted.
 	written, err := r.actor.EnsureMetadata(ctx, before)
 	switch {
 	case written:
@@ -112,8 +113,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	// Record what has gone wrong so far, because the steps may delete the Machine that shows it.
 	fault := report.FindFault(before, r.observer.Explain(ctx, before))
-	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault))
-	before = r.reportShutdown(ctx, before)
+	before = r.storeFailure(ctx, before, report.UnseenLoss(before, fault)) // Only if the last window lost its Node unnoticed.
+	before = r.reportShutdownLoss(ctx, before)
 
 	after, result := r.actor.Run(ctx, before)
 	result.Err = errors.Join(err, result.Err)
@@ -122,6 +123,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 // observe takes the snapshot, and updates the Paused condition. During a pause, the snapshot has only the schedule. After
 // an error it has what was read until then, so that Reconcile can still requeue at the next schedule transition.
+// isPaused is also true if the Paused condition was just written as False. That write triggers the next reconcile.
 func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine) (s state.Snapshot, isPaused bool, err error) {
 	s, err = r.observer.Schedule(ctx, sm, r.Clock)
 	if err != nil {
@@ -142,13 +144,13 @@ func (r *Reconciler) observe(ctx context.Context, sm *v1alpha1.ScheduledMachine)
 // A pause also applies during a deletion: `clusterctl move` must not lead to a new finalizer or a deleted Machine in
 // the source cluster.
 func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctrl.Result, error) {
-	r.observer.NotePause(s.ScheduledMachine)
+	r.observer.NotePause(s.ScheduledMachine) // A restore can drop the templates' owners, so they are checked after the pause.
 	s, err := r.observer.Machine(ctx, s, state.Cached)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	// A deletion that began before the pause can still lose Pods or volumes.
-	s = r.reportShutdown(ctx, s)
+	s = r.reportShutdownLoss(ctx, s)
 	// Only the pause of `kubectl 5spot pause` cancels a grace period or a drain.
 	retryAt, err := r.actor.Hold(ctx, s)
 	err = errors.Join(err, r.reportPause(ctx, s))

@@ -57,8 +57,8 @@ func (r *Reconciler) storeFailure(ctx context.Context, s state.Snapshot, failed 
 	return s
 }
 
-// reportShutdown emits and stores the failure of a shutdown whose host Cluster API is deleting, if there is one.
-func (r *Reconciler) reportShutdown(ctx context.Context, s state.Snapshot) state.Snapshot {
+// reportShutdownLoss emits and stores the failure of a shutdown whose host Cluster API is deleting, if there is one.
+func (r *Reconciler) reportShutdownLoss(ctx context.Context, s state.Snapshot) state.Snapshot {
 	loss := r.observer.Shutdown(ctx, s)
 	loss.Emit(r.Recorder, s.ScheduledMachine)
 	return r.storeFailure(ctx, s, loss.Failure)

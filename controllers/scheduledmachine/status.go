@@ -51,6 +51,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	case s.Freshness == state.Outdated:
 		return report.Later(s, cacheRetry), result.Err
 	case result.Err == nil && result.Step.Postponed.IsBrief():
+		// A write was not sent, because similar ones have just begun to hang. Writing the status would add to the load.
 		return ctrl.Result{Priority: new(report.Priority(s.ScheduledMachine)), RequeueAfter: result.Step.Postponed.HangingFor}, nil
 	}
 
@@ -59,7 +60,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	if len(errs) > 0 {
 		findings = r.observer.WithOwnerErrors(s, findings, errs)
 	}
-	if report.NamesFinalizers(s) {
+	if report.NamesFinalizers(s) { // The Machine's deletion is overdue, so the status lists the finalizers of its objects.
 		findings.Undeleted = r.observer.Undeleted(ctx, s)
 	}
 
@@ -68,12 +69,14 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	updated := computed.ScheduledMachine
 
 	// A status that only shows progress is held back, so that it is written together with the next change.
+	// quiet extends that delay during the first minutes of a scheduled start or deletion.
 	quiet := report.QuietTime(in, updated)
 	delay := r.progress.Hold(s.ScheduledMachine, updated, s.RealNow, quiet)
 	if delay > 0 && !findings.Explanation.IsError {
 		err := result.Err
 		if quiet > 0 {
-			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated)) // Its writes must not wait for minutes.
+			// The Machine's UpToDate condition and the cleanup of an expired override must not wait for minutes.
+			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated))
 		}
 		untilNextCheck := requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))
 		return report.Later(s, untilNextCheck), err

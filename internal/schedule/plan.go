@@ -43,11 +43,12 @@ type Inputs struct {
 	Since time.Time
 	// Halt, if not nil, is a fixed desired state that replaces the schedule, for example because
 	// spec.killSwitch is set. A state that deletes the Machine always applies. Any other state is ignored if
-	// the schedule is disabled or invalid, so that the user sees that problem first.
+	// the schedule is disabled or invalid, so that the user sees that problem first. The exception is
+	// whenDisabled: Stop, whose shutdown every halt replaces.
 	Halt *State
 	// InvalidMachine is true if spec fields that describe a new Machine are invalid. No Machine is then
 	// created while the schedule is active, and the reported reason is InvalidSpec. An existing Machine is
-	// still deleted on schedule.
+	// still deleted on schedule, unless a SharedSchedule is missing too.
 	InvalidMachine bool
 	// Shared holds the SharedSchedules that the schedule references. A reference without a namespace uses the
 	// Namespace field.
@@ -129,7 +130,7 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	plan.early = int64(in.Early / time.Second)
 	plan.hasWindows = true
 	plan.unreadableBookings = in.UnreadableBookings
-	plan.booked = mergeBookings(in.Bookings, in.Since)
+	plan.booked = mergeBookings(in.Bookings, in.Since) // Since is the start of the Bookings that specify none.
 	return plan, nil
 }
 

@@ -106,7 +106,7 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	switch {
 	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
-	case isDisconnected && n.Clusters.Untried(ctx, cluster):
+	case isDisconnected && n.Clusters.Untried(ctx, cluster): // No attempt to connect or reconnect has been made yet.
 		return Result{Outcome: NotConnected, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
 	case isDisconnected:
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil)} // The ClusterCache triggers a reconcile when it connects.

@@ -133,7 +133,7 @@ func confirm(ctx context.Context, live client.Client, machines *clusterMachines,
 	if err != nil {
 		return cached, node, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
-	if current.annotated != cached.annotated && current.claim != adopted {
+	if current.annotatedMachine != cached.annotatedMachine && current.claim != adopted {
 		return gone, node, nil
 	}
 	return current, node, nil

@@ -69,13 +69,14 @@ type Node struct {
 
 // IsLeftBehind reports whether the Node belongs in a status. A closed Node does until a Machine refers to it.
 func (n Node) IsLeftBehind() bool {
-	if n.isClosed {
+	if n.hasClosingTaint {
 		return n.claim != adopted
 	}
 	return n.claim == unclaimed || n.claim == contested
 }
 
-// IsStopped reports whether the kubelet of the Node has stopped. Without a provider ID, it may never have reported.
+// IsStopped reports whether the kubelet of the Node has stopped or has never reported. It is false for the untainted
+// Node that Cluster API had linked to a ScheduledMachine's Machine, because the nodetaints controller deletes that Node.
 func (n Node) IsStopped() bool {
 	if n.isDead {
 		return true
@@ -84,14 +85,14 @@ func (n Node) IsStopped() bool {
 		return false
 	}
 
-	// The Node is known neither to run nor to be dead. It counts only if Cluster API never linked it to a Machine,
+	// Any other Node that is not running counts only if Cluster API never linked it to a Machine,
 	// or if it was tainted as left behind.
-	wasNeverAdopted := n.ProviderID == "" && n.annotated == ""
-	return wasNeverAdopted || n.isClosed
+	wasNeverAdopted := n.ProviderID == "" && n.annotatedMachine == ""
+	return wasNeverAdopted || n.hasClosingTaint
 }
 
 func (n Node) needsClosing() bool {
-	canBeClosed := n.isRunning && !n.keepsWorking && !n.isClosed
+	canBeClosed := n.isRunning && !n.isAnnotatedWithPool && !n.hasClosingTaint
 	return canBeClosed && n.claim == unclaimed
 }
 
@@ -101,12 +102,12 @@ func (n Node) needsDeletion() bool {
 	return isAbandoned && n.stoppedWithMachine()
 }
 
-func (n Node) needsReopening() bool { return n.isClosed && n.claim == adopted }
+func (n Node) needsReopening() bool { return n.hasClosingTaint && n.claim == adopted }
 
 // isInDoubt reports whether the Node stays open because it may belong to a starting Machine of another owner.
 func (n Node) isInDoubt() bool {
 	awaitsOtherMachine := n.claim == awaited && !n.awaitsOwnMachine
-	return awaitsOtherMachine && !n.isClosed
+	return awaitsOtherMachine && !n.hasClosingTaint
 }
 
 // RecheckAfter returns the time after which the search that found the Nodes should be repeated, or zero.
@@ -131,7 +132,7 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		if err != nil {
 			return nil, fmt.Errorf("looking for the Machine of Node %s: %w", suspect.Name, err)
 		}
-		if node.claim == adopted && !node.isClosed {
+		if node.claim == adopted && !node.hasClosingTaint {
 			continue
 		}
 
@@ -140,7 +141,7 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		if suspect.machineSet != "" {
 			set := &clusterv1.MachineSet{}
 			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, set)
-			hasOtherEvidence := suspect.keepsWorking || node.needsReopening()
+			hasOtherEvidence := suspect.isAnnotatedWithPool || node.needsReopening()
 			if apierrors.IsNotFound(err) && !hasOtherEvidence {
 				continue
 			}
@@ -185,7 +186,7 @@ func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error)
 // judge finds the strongest claim on a Node. It lists the Machines of the Cluster only if the expected Machine does not
 // account for the Node.
 func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, error) {
-	node := Node{Suspect: suspect, claim: suspect.minClaim}
+	node := Node{Suspect: suspect, claim: suspect.minClaim} // For example, a control plane Node is never unclaimed.
 	if suspect.machine != "" {
 		expected := &clusterv1.Machine{}
 		err := m.reader.Get(ctx, client.ObjectKey{Namespace: m.cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
@@ -198,8 +199,9 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 			node.claim = max(node.claim, claimOf(expected, suspect))
 		}
 
+		// For a Node with the closing taint, the search continues: if another Machine has adopted it, the taint must be removed.
 		node.awaitsOwnMachine = node.claim == awaited
-		staysOpenForOwnMachine := node.awaitsOwnMachine && !suspect.isClosed
+		staysOpenForOwnMachine := node.awaitsOwnMachine && !suspect.hasClosingTaint
 		if node.claim == adopted || staysOpenForOwnMachine {
 			return node, nil
 		}
@@ -242,6 +244,7 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	}
 
 	// Otherwise the only possible link is that the Machine reuses the Node's host.
+	// A Node that is older than the Machine cannot have registered for it.
 	switch {
 	case !suspect.mayBeReused || nodeIsOlder:
 		return unclaimed

@@ -122,7 +122,7 @@ func apply(t *testing.T, remote client.Client, suspects []Suspect, cached, live 
 }
 
 // update calls apply for one Node. It returns whether the Node is reported, and whether it has the left-behind taint.
-func update(t *testing.T, node corev1.Node, suspects []Suspect, cached, live client.Reader) (isReported, isClosed bool) {
+func update(t *testing.T, node corev1.Node, suspects []Suspect, cached, live client.Reader) (isReported, hasClosingTaint bool) {
 	g := NewWithT(t)
 	remote := fake.NewClientBuilder().WithObjects(&node).Build()
 	found := apply(t, remote, suspects, cached, live)

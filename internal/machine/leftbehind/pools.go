@@ -61,7 +61,7 @@ func poolSuspectOf(node *corev1.Node, machine string) Suspect {
 
 func (index PoolIndex) addByAnnotation(node *corev1.Node, machine string) {
 	suspect := poolSuspectOf(node, machine)
-	suspect.keepsWorking = true
+	suspect.isAnnotatedWithPool = true
 	if node.Annotations[clusterv1.OwnerKindAnnotation] == "MachineSet" {
 		suspect.machineSet = node.Annotations[clusterv1.OwnerNameAnnotation]
 		suspect.hasMachineName = suspect.machineSet != ""

@@ -50,8 +50,9 @@ type Suspect struct {
 	machine string
 	// machineSet is the MachineSet in the Node's annotation or name. A name is evidence only if that MachineSet exists.
 	machineSet string
-	// keepsWorking is true for a Node that still has the taints of its pool. The pool may need its capacity.
-	keepsWorking bool
+	// isAnnotatedWithPool is true if Cluster API's annotations link the Node to a pool. Such a Node still has the
+	// taints of its pool, which may need its capacity, so it does not get the closing taint.
+	isAnnotatedWithPool bool
 	// mayBeReused is true if the link to the Machine would also hold for a host that another Machine is starting on.
 	mayBeReused bool
 	// hasMachineName is true if the Node got its name or its annotation from the Machine. Only such a Node can be deleted.
@@ -62,10 +63,10 @@ type Suspect struct {
 	machineEnd time.Time
 	// isOfPool is false for a ScheduledMachine, which deletes the Node that Cluster API has adopted by its UID.
 	isOfPool bool
-	// annotated is the Machine in Cluster API's annotation.
-	annotated string
-	isRunning bool
-	isClosed  bool
+	// annotatedMachine is the Machine in Cluster API's annotation.
+	annotatedMachine string
+	isRunning        bool
+	hasClosingTaint  bool
 	// isDead is true if the kubelet has stopped reporting, and nothing else deletes the Node once its Machine is gone.
 	isDead bool
 	// readinessChanged is the last transition of the Ready condition.
@@ -82,9 +83,9 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 	s.IsReady = util.IsNodeReady(node)
 	s.uid = node.UID
 	s.created = node.CreationTimestamp
-	s.annotated = node.Annotations[clusterv1.MachineAnnotation]
+	s.annotatedMachine = node.Annotations[clusterv1.MachineAnnotation]
 	s.isRunning = isRunning(node)
-	s.isClosed = taints.IsLeftBehind(node)
+	s.hasClosingTaint = taints.IsLeftBehind(node)
 	s.isDead = (s.isOfPool || wasNeverAdopted(node)) && workload.Readiness(node) == corev1.ConditionUnknown
 	for _, c := range node.Status.Conditions {
 		if c.Type == corev1.NodeReady {

@@ -24,10 +24,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// missingExceptionsPolicy decides whether a Machine is shut down outside its windows while a list of exceptions
+// exceptionsPolicyFromStatus decides whether a Machine is shut down outside its windows while a list of exceptions
 // is missing. The missing list may be the reason why the Machine runs, and losing the list must not delete that
 // Machine. The status must therefore show that a window was open or that the shutdown has already begun.
-func missingExceptionsPolicy(sm *v1alpha1.ScheduledMachine) schedule.MissingExceptionsPolicy {
+func exceptionsPolicyFromStatus(sm *v1alpha1.ScheduledMachine) schedule.MissingExceptionsPolicy {
 	switch conditions.GetReason(sm, v1alpha1.MachineReadyCondition) {
 	case v1alpha1.WaitingForShutdownGraceReason, v1alpha1.MachineDeletingReason, v1alpha1.DeleteFailedReason, v1alpha1.WaitingForPreviousReason,
 		v1alpha1.RequestsBlockedReason:

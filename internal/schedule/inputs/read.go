@@ -206,13 +206,14 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 		Bookings:           o.Bookings,
 		UnreadableBookings: o.unreadableBookings,
 		Early:              o.earlyStart(),
-		MissingExceptions:  missingExceptionsPolicy(o.ScheduledMachine),
+		MissingExceptions:  exceptionsPolicyFromStatus(o.ScheduledMachine),
 	}, field.NewPath("spec", "schedule"))
 	return plan, slices.Concat(errs, lifecycleErrs, machineErrs)
 }
 
 // haltState returns the desired state of the Machine if something suspends the schedule, such as
 // spec.killSwitch or a missing Cluster. Otherwise it returns nil. The cases are in order of precedence.
+// A state without Wants means [schedule.Keep]: no Machine is created or deleted.
 func (o Objects) haltState(invalid bool) *schedule.State {
 	spec := o.ScheduledMachine.Spec
 	switch {

@@ -122,14 +122,14 @@ func (w *nodeWatch) recordResponse(problem error) {
 
 // List replaces the cached Nodes. It reads the latest version, so the cache never goes back in time.
 func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
-	isRenewal := !w.giveUpAt.IsZero()
-	if isRenewal { // A list on a dead socket would leave no time to try a new socket.
+	isRelist := !w.giveUpAt.IsZero()
+	if isRelist { // A list on a dead socket would leave no time to try a new socket.
 		if err := w.probe(ctx); err != nil {
 			return "", err
 		}
 	}
 
-	w.patience = RequestTimeout
+	w.patience = RequestTimeout // This applies to the watch that follows the list.
 	var all []any
 	next := ""
 	for {
@@ -192,8 +192,8 @@ func (w *nodeWatch) Watch(ctx context.Context, after string, onEvent func(versio
 		canResume = w.follow(events, onEvent)
 	}
 
-	isMute := ctx.Err() != nil
-	if isMute || !canResume { // The watch may have missed changes.
+	endIsOverdue := ctx.Err() != nil
+	if endIsOverdue || !canResume { // The watch may have missed changes.
 		w.nodes.setProblem(ErrStale)
 		return false, nil
 	}

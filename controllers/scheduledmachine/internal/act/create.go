@@ -46,6 +46,7 @@ var hostLocks = keymutex.NewHashed(256)
 
 // create calls createNext, unless another Machine has the fixed host or the host was reclaimed. The cleanup of one
 // Machine would otherwise reset the host under the other.
+// A fixed host is an existing host whose address is in spec.infrastructureSpec.
 //
 // The infrastructure object is the claim on the host, so a claim survives a restart. Claims are read and created under
 // one lock.
@@ -81,7 +82,7 @@ func (a *Actor) create(ctx context.Context, s state.Snapshot, done *decide.Attem
 // finish deleting an infrastructure object that had no Machine, which would block all later windows.
 func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapshot, error) {
 	switch {
-	case s.AdoptsRestoredHost():
+	case s.AdoptsRestoredHost(): // A backup has restored the infrastructure object of a host, but not its Machine.
 		return a.adoptRestoredHost(ctx, s, s.Host.Restored)
 	case s.IsMissing(s.Sources.Bootstrap):
 		return a.createChild(ctx, s, s.Sources.Bootstrap)
@@ -119,6 +120,7 @@ func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) erro
 // createChild creates the bootstrap or infrastructure object, or reads it if it exists, and adds it to the snapshot.
 func (a *Actor) createChild(ctx context.Context, s state.Snapshot, source providers.Source) (state.Snapshot, error) {
 	objects := a.Observer.Objects
+	// Accept only the kinds of Cluster API providers, so that a user cannot have the manager create any other object.
 	if err := objects.CheckContract(ctx, source); err != nil {
 		return s, err
 	}

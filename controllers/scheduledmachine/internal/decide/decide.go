@@ -71,7 +71,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
 		// from removing that finalizer before this controller has seen it.
 		return forOrphaning(s, done.Uncordon)
-	case s.KeepsRestoredHost():
+	case s.KeepsRestoredHost(): // It was restored without its Machine, so deleting it would skip the drain.
 		return keepRestoredHost(s)
 	case s.Machine == nil && s.Want == schedule.Keep:
 		return Step{}
@@ -87,7 +87,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 		next.Action = UpdateMachine
 		return next
 	}
-	if next.Action == DeleteMachine && s.Node.NeedsDrain {
+	if next.Action == DeleteMachine && s.Node.NeedsDrain { // Cluster API may skip the drain in this Cluster, so the manager does it.
 		next = drainFirst(s, done, next)
 	}
 
@@ -166,12 +166,12 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 // IsOutdatedAndUnprovisioned reports whether the Machine shows no host, and the next one would differ, usually to correct
 // that failure. Such a Machine is replaced unless its host is booting.
 func IsOutdatedAndUnprovisioned(s state.Snapshot) bool {
-	return state.NeverHadHost(s.Machine) && (hasAcceptedChange(s) || s.Templates.HasCorrection)
+	return state.NeverHadHost(s.Machine) && (hasAcceptedSpecOrVersionChange(s) || s.Templates.HasCorrection)
 }
 
-// hasAcceptedChange reports whether the spec, the pool or the version has changed. It is false until the preflight check
+// hasAcceptedSpecOrVersionChange reports whether the spec, the pool or the version has changed. It is false until the preflight check
 // has run for the new spec and the new values of the pool, and if that check fails.
-func hasAcceptedChange(s state.Snapshot) bool {
+func hasAcceptedSpecOrVersionChange(s state.Snapshot) bool {
 	valid := preflight.Current(s.ScheduledMachine)
 	isAccepted := valid != nil && valid.Status != metav1.ConditionFalse
 	isPoolAccepted := s.ScheduledMachine.Spec.TemplatesFrom == nil || s.Templates.IsPoolAccepted
@@ -190,7 +190,7 @@ func missedUpgrade(s state.Snapshot) bool {
 // describeChange names what has changed for a Machine that [IsOutdatedAndUnprovisioned], to explain its replacement.
 func describeChange(s state.Snapshot) string {
 	switch {
-	case !hasAcceptedChange(s):
+	case !hasAcceptedSpecOrVersionChange(s): // The only other cause is a template that was edited in place.
 		return "its template"
 	case missedUpgrade(s):
 		return "the control plane's version"

@@ -41,7 +41,7 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 			WaitsEndedAt: s.RealNow,
 		}
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
-	// The wait for Cluster API to find the Node has ended, and the manager does not drain it either.
+	// Cluster API has still not found the Node, so it cannot drain it. The manager does not drain it either.
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
 			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", v1alpha1.DrainTimedOutReason)

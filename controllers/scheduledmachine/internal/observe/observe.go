@@ -137,14 +137,15 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		s.Schedule = state.Evaluate(s.Inputs, s.Now).Schedule
 	}
 
+	// An obstacle, such as a missing SSH key, keeps k0smotron from both provisioning and deleting a host.
 	if state.NeverHadHost(machine) || state.IsDeleting(machine) {
 		s.Host.Obstacle, s.Host.ObstacleErr = o.Objects.FindObstacle(ctx, machine)
 	}
 	if s.Want == schedule.On && !state.IsProvisioned(machine) {
 		s = o.readChildren(ctx, s)
 	}
-	if awaitsHostFromTemplate(s) {
-		s.Templates = o.findCorrection(ctx, s)
+	if awaitsHostFromTemplate(s) { // An edit of its template or pool replaces a Machine that has no host yet.
+		s.Templates = o.findTemplateEdits(ctx, s)
 	}
 
 	// Find the version that a new Machine would get, if this one may have to be updated or replaced.
@@ -164,6 +165,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, s)
 	}
 
+	// shutdownWhenIdle treats a host without a Node as idle. Without a control plane, only the manager can find that out.
 	searchesForNode := o.Drainer != nil && s.SearchesForNode()
 	s.Node.IsMissing = searchesForNode && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)
@@ -178,6 +180,7 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 		s = o.readChildren(ctx, s)
 	}
 	if isDue && s.ReadErr == nil {
+		// The previous Machine's Node, bootstrap Secret and Metal3DataClaim must be gone, or the next one could reuse them.
 		s.Creation.Leftover, s.ReadErr = o.findLeftover(ctx, s)
 	}
 	if s.ReadErr == nil {
@@ -188,16 +191,16 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	}
 
 	s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
-	if s.ReadErr == nil && o.subject(s).WaitsForControlPlane() {
+	if s.ReadErr == nil && o.subject(s).WaitsForControlPlane() { // spec.versionSkewPolicy is Wait.
 		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
 	}
 	return s
 }
 
-// Confirm repeats all reads on the API server, so that a stale cache causes no deletion. If the user now asks for
-// something else than the cache shows, it returns the cached snapshot as [state.Outdated],
-// and the watch event for that change triggers the next reconcile.
-// Only the pool is not read again, because a change of the pool never deletes a Machine that has a host.
+// Confirm reads the ScheduledMachine, the inputs of its schedule and its objects again from the API server, so that a
+// stale cache causes no drain or deletion. If the user now asks for something other than the cache shows, it returns
+// the cached snapshot as [state.Outdated], and the watch event for that change triggers the next reconcile.
+// The pool is not read again, because a change of the pool never deletes a Machine that has a host.
 func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
 	outdated := cached
 	outdated.Freshness = state.Outdated

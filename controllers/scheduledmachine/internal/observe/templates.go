@@ -36,9 +36,9 @@ func awaitsHostFromTemplate(s state.Snapshot) bool {
 	return hasTemplate && s.Want == schedule.On && state.NeverHadHost(s.Machine)
 }
 
-// findCorrection reads the templates of a Machine without a host. If an object cannot be read, the Machine is kept until
+// findTemplateEdits reads the templates of a Machine without a host. If an object cannot be read, the Machine is kept until
 // the next poll.
-func (o *Observer) findCorrection(ctx context.Context, s state.Snapshot) state.Templates {
+func (o *Observer) findTemplateEdits(ctx context.Context, s state.Snapshot) state.Templates {
 	objects := o.Objects
 	if s.Freshness != state.Live {
 		objects.Freshness = memo.Freshness{MaxAge: templatePollInterval, Now: s.Now}

@@ -104,7 +104,8 @@ func (b *builder) computeStatus() {
 	b.describeSchedule()
 	b.setReferences()
 
-	// The check has its own transition time, and users could mistake the condition of an older generation for a result.
+	// Delete ObjectsValid first, so that it gets the transition time of the preflight check. Without a result for the
+	// current spec it stays absent, because users could mistake an older result for the current one.
 	conditions.Delete(b.updated, v1alpha1.ObjectsValidCondition)
 	status.SetOrDelete(b.updated, v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
 	status.SetOrDelete(b.updated, v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
