@@ -118,6 +118,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueMachine()).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(index.ScheduledMachinesOf(r.Client)),
 			builder.WithPredicates(filter, predicate.GenerationChangedPredicate{}))
+
+	// Build adds the watches for kubeconfig Secrets and connections. The Nodes of a Cluster are watched from its first use.
 	return r.Nodes.Build(b, r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
 
@@ -156,7 +158,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	// if the schedule becomes missing or invalid.
 	dueNotice := r.noticeOf(objects)
 	result, err := r.reconcileTaints(ctx, req, objects, dueNotice.keys)
-	result = r.requeueAt(result, dueNotice.changes)
+	result = r.requeueAt(result, dueNotice.changesAt)
 	noticeErr := r.recordNotice(ctx, objects.Machine, dueNotice)
 	return result, errors.Join(uncordoned.Err, err, noticeErr)
 }
@@ -173,14 +175,16 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	original := sm.DeepCopy()
 	d := r.newDeclaration(ctx, objects, running, notices)
 	result, err := r.reconcileNode(ctx, req, objects, d)
-	setNode(sm, d)
+	setNodeStatus(sm, d)
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
-	reportGate(sm, d)
+	reportStartupTaint(sm, d)
 
+	// The Nodes of earlier Machines are tainted against new Pods, or deleted.
 	leftBehindResult, leftBehindErr := r.reconcileLeftNodes(ctx, sm, d)
 	result = util.LowestNonZeroResult(result, leftBehindResult)
 
+	// A status that only reports progress can be postponed, to be written together with the next change.
 	result, statusErr := status.WriteCombined(ctx, r.statusWriter(), &r.progress, ownedStatus, original, sm, result)
 	return result, errors.Join(err, leftBehindErr, statusErr)
 }
@@ -240,7 +244,7 @@ func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects,
 		d.Invalid = append(d.Invalid, invalid...)
 	}
 
-	d.ProtectControlPlane(nodes.MachineLabels(sm, objects.Machine))
+	d.ProtectControlPlane(nodes.MachineLabels(sm, objects.Machine)) // A control plane Node gets no NoExecute taints.
 	return d
 }
 
@@ -284,8 +288,8 @@ func isFrozenOrDeleting(objects inputs.Objects) bool {
 	case !sm.DeletionTimestamp.IsZero() || pause.Freezes(objects.Cluster, sm):
 		return true
 	case objects.Machine == nil:
-		// Every kind of pause counts here. Only a current status distinguishes the Node of a restored host from a
-		// leftover Node, and a pause stops the updates of that status.
+		// Every kind of pause counts here. A Node without a Machine may be a leftover to clean up, or its Machine may be
+		// missing after a restore from a backup. Only the status shows which, and a pause stops the updates of that status.
 		return annotations.HasPaused(sm)
 	default:
 		return annotations.HasPaused(objects.Machine)

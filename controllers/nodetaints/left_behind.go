@@ -46,8 +46,8 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 	}
 }
 
-// setNode reports the observed Node in the status, and keeps the name of a Node that is gone.
-func setNode(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
+// setNodeStatus reports the observed Node in the status, and keeps the name of a Node that is gone.
+func setNodeStatus(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	last := sm.Status.NodeRef
 	if last != nil && (d.NodeRef == nil || d.NodeRef.Name != last.Name) {
 		sm.Status.LastNodeName = last.Name

@@ -42,8 +42,8 @@ func reportCordon(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	}
 }
 
-// reportGate updates the NodeGated condition, unless the state of the Node is unknown.
-func reportGate(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
+// reportStartupTaint updates the NodeGated condition, unless the state of the Node is unknown.
+func reportStartupTaint(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 	switch {
 	case d.StartupTaint != "" && d.NodeRef != nil:
 		suspect := "the conditions and DaemonSet Pods of that Node"

@@ -53,8 +53,8 @@ type notice struct {
 	keys []string
 	// drain is the time that these taints announce.
 	drain time.Time
-	// changes is the next time at which keys changes, or zero.
-	changes time.Time
+	// changesAt is the next time at which keys changes, or zero.
+	changesAt time.Time
 }
 
 // noticeOf returns the notice that the Node should have. If the schedule becomes missing or invalid, a notice stays
@@ -72,11 +72,11 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
 	if drain.IsZero() && announced.After(now) && isUnknown(plan.At(announced)) {
 		keys, next := notices.At(announced, now)
-		return notice{keys: keys, drain: announced, changes: instants.Earliest(next, announced)}
+		return notice{keys: keys, drain: announced, changesAt: instants.Earliest(next, announced)}
 	}
 
 	keys, next := notices.At(drain, now)
-	return notice{keys: keys, drain: drain, changes: next}
+	return notice{keys: keys, drain: drain, changesAt: next}
 }
 
 // isUnknown reports whether a Machine is kept only because an input of its schedule is missing or invalid.

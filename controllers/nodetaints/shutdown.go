@@ -120,7 +120,7 @@ func (r *Reconciler) applyInitialTaints(ctx context.Context, req ctrl.Request, s
 	result, err := r.Nodes.Keep(ctx, req, d)
 	if d.Seen || !nodes.ReportsTainted(sm) {
 		sm.Status.Conditions = d.Object.GetConditions()
-		setNode(sm, d)
+		setNodeStatus(sm, d)
 	}
 	return result, err
 }

@@ -45,7 +45,8 @@ func (d *Declaration) NoNode(message string) {
 	conditions.Delete(d.Object, v1alpha1.NodeHeldCondition)
 }
 
-// markNoNode sets NodeTainted to NoNodeYet and clears the status fields that describe the Node.
+// markNoNode sets NodeTainted to NoNodeYet and clears the status fields that describe the Node, except for the name
+// in a running Machine's nodeRef. Unlike NoNode, it keeps the NodeHeld condition.
 func (d *Declaration) markNoNode(message string) {
 	d.NodeRef = nil
 	d.Applied = nil
@@ -110,7 +111,7 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.Seen = true
 	d.held = taints.IsHeld(node)
 	d.Cordoned = node.Spec.Unschedulable
-	d.StartupTaint = workload.StartupTaint(node, d.Taints)
+	d.StartupTaint = workload.StartupTaint(node, d.Taints) // Another controller's taint. Declared taints do not count.
 
 	d.Applied = recordedTaints(node)
 	taints.SortAsDeclared(d.Applied, d.Taints)
@@ -150,7 +151,8 @@ func (d *Declaration) reportNode(node *corev1.Node, plan taints.Plan) {
 
 	d.observeNode(node, plan)
 
-	// The plan knows neither the taints that are declared with two values, nor those that someone keeps removing.
+	// A complete plan gives the Node every declared taint, but can still have a conflict about an undeclared one. The
+	// plan knows neither the taints that are declared with two values, nor those that someone keeps removing.
 	isUndisputed := len(d.Clashes) == 0 && len(d.contest.conflicts) == 0
 	switch {
 	case !util.IsNodeReady(node):

@@ -79,11 +79,12 @@ type contest struct {
 	changesAt time.Time
 }
 
-// contestOf returns the declared taints that were recently restored often enough to count as a conflict, with their backoff.
-func (h *restoreHistory) contestOf(node *corev1.Node, declared []v1alpha1.NodeTaint, now time.Time) (c contest) {
+// contestOf returns the taints that were recently restored often enough to count as a conflict, with their backoff.
+// owned lists the taints that this provider manages on the Node.
+func (h *restoreHistory) contestOf(node *corev1.Node, owned []v1alpha1.NodeTaint, now time.Time) (c contest) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	for _, taint := range declared {
+	for _, taint := range owned {
 		r := h.entries[taintOnNode{node.UID, taint}]
 		isForgotten := !now.Before(r.forgottenAt())
 		if r.count < gate.ConflictThreshold || isForgotten {

@@ -33,9 +33,9 @@ func ReportsTainted(object conditions.Getter) bool {
 	return hasReceivedTaints && !conditions.IsTrue(object, v1alpha1.NodeHeldCondition)
 }
 
-// isFrozen reports whether the Node's taints must stay unchanged because the Machine is in its grace period. A Node
-// that was never tainted is not frozen: it would otherwise accept any Pod for the whole grace period.
-func (d *Declaration) isFrozen(node *corev1.Node) bool {
+// isFrozenByGracePeriod reports whether the Node's taints must stay unchanged because the Machine is in its grace period.
+// A Node that was never tainted is not frozen: it would otherwise accept any Pod for the whole grace period.
+func (d *Declaration) isFrozenByGracePeriod(node *corev1.Node) bool {
 	if !d.InGracePeriod || taints.IsHeld(node) {
 		return false
 	}
@@ -48,7 +48,7 @@ func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
 
 // reportUnwritten sets the status for a Node whose taints this reconcile leaves unchanged.
 func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
-	frozen := d.isFrozen(node)
+	frozen := d.isFrozenByGracePeriod(node)
 	switch {
 	case !util.IsNodeReady(node):
 		d.reportNode(node, plan)

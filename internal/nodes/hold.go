@@ -78,6 +78,7 @@ func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
 		d.NoNode(d.whyNoNode())
 		return
 	}
+	// Unlike NoNode, markNoNode keeps the NodeHeld condition, which records how long the Node has been held.
 	d.markNoNode(fmt.Sprintf("Node %s has no providerID: check that the cloud controller manager tolerates the taint %s", name, v1alpha1.PendingTaint))
 	d.Seen = true
 	d.held = true
@@ -152,7 +153,7 @@ func (d *Declaration) holdCause() string {
 	case v1alpha1.NodeNotReadyReason:
 		return message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the startup taint"
 	case v1alpha1.TaintsAppliedReason:
-		if d.Closing {
+		if d.Closing { // The startup taint stays until the shutdownWhenIdle taint replaces it.
 			return "The Machine is shutting down, and its Node accepts no new Pods"
 		}
 		if d.HoldBecause != "" || d.gatesProblem != "" {

@@ -57,7 +57,7 @@ func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (b
 }
 
 // readAetherAgent reads Aether's DaemonSet and the Pods of its namespace on a Node. It returns nil if Aether is not
-// installed. A kubeconfig that may not read the DaemonSet cannot have installed it.
+// installed, or if either read is forbidden. A kubeconfig that may not read the DaemonSet cannot have installed it.
 func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
 	agent := &aetherAgent{}
 	err := live.Get(ctx, gate.AetherDaemonSet, &agent.daemonSet)
@@ -78,7 +78,7 @@ func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node)
 // agent is Ready. Aether's guard controller cannot add it on a cluster's first Node, because the guard does not run
 // until the hold has ended.
 func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taints.Plan {
-	if d.aether == nil {
+	if d.aether == nil { // The Node is not held, or Aether is not installed.
 		return plan
 	}
 

@@ -36,10 +36,10 @@ var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 
 func init() { metrics.Registry.MustRegister(taintDelay) }
 
-// observeDelay records the time from the Node becoming Ready until now. previousReason is the reason of
+// observeInitialTaintDelay records the time from the Node becoming Ready until now. previousReason is the reason of
 // NodeTainted before the write. The delay is recorded only if the taints were waiting for the Node to join
 // or become Ready, not after a spec change or drift.
-func observeDelay(previousReason string, node *corev1.Node, now time.Time) {
+func observeInitialTaintDelay(previousReason string, node *corev1.Node, now time.Time) {
 	if previousReason != v1alpha1.NoNodeYetReason && previousReason != v1alpha1.NodeNotReadyReason {
 		return
 	}

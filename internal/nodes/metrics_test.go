@@ -28,7 +28,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestObserveDelayCountsOnlyTaintsThatWaitedForTheNode(t *testing.T) {
+func TestObserveInitialTaintDelayCountsOnlyTaintsThatWaitedForTheNode(t *testing.T) {
 	g := NewWithT(t)
 	now := time.Now()
 	node := &corev1.Node{Status: corev1.NodeStatus{Conditions: []corev1.NodeCondition{
@@ -41,11 +41,11 @@ func TestObserveDelayCountsOnlyTaintsThatWaitedForTheNode(t *testing.T) {
 	}
 	before := read()
 	for _, reason := range []string{"", v1alpha1.TaintsAppliedReason, v1alpha1.TaintOwnershipConflictReason, v1alpha1.ClusterUnreachableReason} {
-		observeDelay(reason, node, now)
+		observeInitialTaintDelay(reason, node, now)
 	}
 	g.Expect(read().GetSampleCount()).To(Equal(before.GetSampleCount()))
-	observeDelay(v1alpha1.NoNodeYetReason, node, now)
-	observeDelay(v1alpha1.NodeNotReadyReason, node, now)
+	observeInitialTaintDelay(v1alpha1.NoNodeYetReason, node, now)
+	observeInitialTaintDelay(v1alpha1.NodeNotReadyReason, node, now)
 	g.Expect(read().GetSampleCount()).To(Equal(before.GetSampleCount() + 2))
 	g.Expect(read().GetSampleSum()).To(BeNumerically("~", before.GetSampleSum()+6, 0.001))
 }

@@ -48,8 +48,9 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 	return d.reportIfFailed(k.Do(ctx, req, d.Cluster, func(ctx context.Context) error { return k.deleteOrphanAndReport(ctx, d) }))
 }
 
-// deleteOrphanAndReport deletes the Node in d.NodeRef if it has outlived its Machine, and then reports that there is
-// no Node. If it returns an error, d.NodeRef stays for the retry.
+// deleteOrphanAndReport deletes the Node in d.NodeRef if Cluster API did not delete it with its Machine. It then
+// reports that there is no Node, even if the Node was kept because its host may still run.
+// If it returns an error, d.NodeRef stays for the retry.
 func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) error {
 	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {
@@ -75,7 +76,7 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		if string(node.UID) != ref.UID || node.Annotations[clusterv1.MachineAnnotation] != machine {
 			return nil // The Node was recreated or belongs to another Machine.
 		}
-		if mayHaveOutlived(node, k.Deletions.EndOf(cluster, machine)) {
+		if mayHaveRunAfter(node, k.Deletions.EndOf(cluster, machine)) {
 			return nil // The package leftbehind reports the Node.
 		}
 
@@ -116,9 +117,9 @@ func (k *Keeper) confirmNoMove(ctx context.Context, key client.ObjectKey) error 
 	return nil
 }
 
-// mayHaveOutlived reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
+// mayHaveRunAfter reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
 // by hand during an outage of the manager. If that end is unknown, it is true for any Node that is in service.
-func mayHaveOutlived(node *corev1.Node, machineEnd time.Time) bool {
+func mayHaveRunAfter(node *corev1.Node, machineEnd time.Time) bool {
 	if machineEnd.IsZero() {
 		return noderefutil.IsNodeReady(node) && !node.Spec.Unschedulable
 	}

@@ -28,7 +28,8 @@ import (
 func (d *Declaration) AddPoolTaints(t declared.Taints) {
 	d.Taints, _ = taints.Merge(d.Taints, t.List)
 	d.Invalid = append(d.Invalid, t.Invalid...)
-	// These taints stay on a Node that has them, but are not added.
+	// These taints stay on a Node that has them, but are not added. t.Ignored holds the taints of the Cluster's
+	// nodeTaints variable if the manager is configured to ignore that variable.
 	d.Retained = slices.Concat(t.Ignored, t.Unstored)
 
 	// A ScheduledPool declares these taints, but has not stored them on the pool. Poll, because deleting that
@@ -36,7 +37,7 @@ func (d *Declaration) AddPoolTaints(t declared.Taints) {
 	if len(t.Unstored) > 0 {
 		d.RecheckAfter = sizing.DefaultSettlingTime
 	}
-	if t.Incomplete != "" {
+	if t.Incomplete != "" { // It is the reason why t.List may lack taints, such as an unreadable pool.
 		d.OnlyAdd = true
 		d.AppliedMessage = "No taint is changed or removed while " + t.Incomplete
 	}

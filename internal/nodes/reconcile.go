@@ -171,7 +171,8 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 
 	untilWarning := d.reportHold(time.Now())
 
-	// The shortest delay that is not zero wins.
+	// The shortest delay that is not zero wins, even over the backoff after an error. The waits for NodeGates and for
+	// repeatedly removed taints can be very short, so they apply only without an error.
 	requeueWithin := func(delay time.Duration) {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay})
 	}
@@ -209,6 +210,8 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 
 	plan := d.plan(node)
 	d.contest = k.restores.contestOf(node, plan.Owned, time.Now())
+	// No write is sent if no change is due, if the Node is not Ready or is being deleted, or if it is in its grace
+	// period and was already tainted.
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
 		return nil
@@ -265,7 +268,7 @@ func (d *Declaration) shouldSkipWrite(node *corev1.Node, plan taints.Plan) bool 
 	if !util.IsNodeReady(node) || !node.DeletionTimestamp.IsZero() {
 		return true
 	}
-	return !d.contest.needsWrite(plan) || d.isFrozen(node)
+	return !d.contest.needsWrite(plan) || d.isFrozenByGracePeriod(node)
 }
 
 // applyWithRetry applies a plan to the Node. After a conflict, it reads the Node from the API server and plans
@@ -323,7 +326,7 @@ func (k *Keeper) applyWithRetry(ctx context.Context, d *Declaration, live client
 func (k *Keeper) recordWrite(ctx context.Context, d *Declaration, node *corev1.Node, plan taints.Plan) {
 	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", node.Name, "change", plan.Summary())
 	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
-	observeDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
+	observeInitialTaintDelay(conditions.GetReason(d.Object, v1alpha1.NodeTaintedCondition), node, time.Now())
 
 	changesTaints := len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0
 	if changesTaints {

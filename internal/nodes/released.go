@@ -62,7 +62,7 @@ func (k *Keeper) Close(ctx context.Context, _ reconcile.Request, d *Declaration,
 
 	work, result := k.shutdownOf(d).Close(ctx, now)
 	d.Work = nil
-	if work.Pods != nil {
+	if work.Pods != nil { // It is nil if the Pods were not counted, as after a failure or while the taint is new.
 		d.Work = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: work.Pods, Example: work.Example}
 	}
 	return d.reportIfFailed(result)

@@ -38,8 +38,8 @@ import (
 
 // DeletePredecessorNodes deletes the Nodes that a deleted ScheduledMachine of the same name left behind, for
 // example because the workload cluster was down. Call it before the first Machine is created, which could
-// otherwise take over a cordoned Node.
-// It keeps the Nodes that are in service, and does nothing if the Nodes cannot be listed.
+// otherwise take over a cordoned Node. The finalizer of a terminating sm also calls it, to delete sm's own last Node.
+// It keeps the other Nodes that are in service, and does nothing if the Nodes cannot be listed.
 func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
 	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
 	k.Clusters.AwaitConnection(ctx, cluster) // This can be the first use of the Cluster.
@@ -53,7 +53,7 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 
 	for i := range all.Items {
 		node := &all.Items[i]
-		if !isPredecessorNode(node, sm) {
+		if !isOrphanCandidate(node, sm) {
 			continue
 		}
 		// A missing permission to delete Nodes must not block the Machine. A cordon is reported later.
@@ -65,10 +65,10 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 	return nil
 }
 
-// isPredecessorNode reports whether a Node belonged to a ScheduledMachine with the same name and is out of
+// isOrphanCandidate reports whether a Node belonged to sm, or an earlier ScheduledMachine of that name, and is out of
 // service. A working Node is never deleted, because its Machine may be about to be restored from a backup. The
 // exception is the last Node of a terminating ScheduledMachine, whose host may have stopped only seconds ago.
-func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
+func isOrphanCandidate(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 	hadSameOwner := node.Annotations[clusterv1.MachineAnnotation] == sm.Name &&
 		node.Annotations[clusterv1.ClusterNamespaceAnnotation] == sm.Namespace &&
 		node.Annotations[clusterv1.OwnerKindAnnotation] == "ScheduledMachine"
@@ -78,7 +78,8 @@ func isPredecessorNode(node *corev1.Node, sm *v1alpha1.ScheduledMachine) bool {
 
 	isInStatus := sm.Status.NodeRef != nil && sm.Status.NodeRef.UID == string(node.UID)
 	isLastNode := isInStatus && !sm.DeletionTimestamp.IsZero()
-	hasStopped := !util.IsNodeReady(node) && !taints.IsLeftBehind(node) // That taint shows that the Node has outlived its Machine.
+	// A Node that is tainted as left behind was seen running without a Machine, and may only have missed some heartbeats.
+	hasStopped := !util.IsNodeReady(node) && !taints.IsLeftBehind(node)
 	isOutOfService := node.Spec.Unschedulable || hasStopped
 	return isLastNode || isOutOfService
 }

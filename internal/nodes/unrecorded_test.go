@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-func TestIsPredecessorNode(t *testing.T) {
+func TestIsOrphanCandidate(t *testing.T) {
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
 	for name, row := range map[string]struct {
 		change func(*corev1.Node)
@@ -51,11 +51,11 @@ func TestIsPredecessorNode(t *testing.T) {
 		}
 		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 		row.change(node)
-		NewWithT(t).Expect(isPredecessorNode(node, sm)).To(Equal(row.want), name)
+		NewWithT(t).Expect(isOrphanCandidate(node, sm)).To(Equal(row.want), name)
 	}
 }
 
-func TestIsPredecessorNodeIncludesAReadyNodeOnlyIfItsScheduledMachineIsDeleted(t *testing.T) {
+func TestIsOrphanCandidateIncludesAReadyNodeOnlyIfItsScheduledMachineIsDeleted(t *testing.T) {
 	g := NewWithT(t)
 	sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "worker"}}
 	sm.Status.NodeRef = nodeReference("node", "1")
@@ -63,7 +63,7 @@ func TestIsPredecessorNodeIncludesAReadyNodeOnlyIfItsScheduledMachineIsDeleted(t
 		clusterv1.MachineAnnotation: "worker", clusterv1.ClusterNamespaceAnnotation: "team", clusterv1.OwnerKindAnnotation: "ScheduledMachine",
 	}}}
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
-	g.Expect(isPredecessorNode(node, sm)).To(BeFalse())
+	g.Expect(isOrphanCandidate(node, sm)).To(BeFalse())
 	sm.DeletionTimestamp = new(metav1.Now())
-	g.Expect(isPredecessorNode(node, sm)).To(BeTrue())
+	g.Expect(isOrphanCandidate(node, sm)).To(BeTrue())
 }

@@ -44,7 +44,7 @@ func UpdateAll(ctx context.Context, live client.Client, fieldManager string, cha
 			}
 
 			var apiStatus apierrors.APIStatus
-			isRejection := errors.As(err, &apiStatus)
+			isRejection := errors.As(err, &apiStatus) // This includes a conflict, which is not retried here.
 			if !isRejection {
 				return err
 			}

@@ -130,7 +130,7 @@ func MachineChanged() predicate.Predicate {
 			before := e.ObjectOld.(*clusterv1.Machine)
 			after := e.ObjectNew.(*clusterv1.Machine)
 			return before.UID != after.UID ||
-				isAdoptedOrReleased(before, after) ||
+				controllerOrLabelsChanged(before, after) ||
 				nodeIdentifier(before) != nodeIdentifier(after) ||
 				// Reconcile when the NodeHeld condition reaches the cache. An earlier reconcile could not see the condition,
 				// so it may have failed to remove it.
@@ -143,8 +143,8 @@ func MachineChanged() predicate.Predicate {
 	}
 }
 
-// isAdoptedOrReleased reports whether a Machine may have joined or left a ScheduledMachine, a pool or a watch filter.
-func isAdoptedOrReleased(before, after *clusterv1.Machine) bool {
+// controllerOrLabelsChanged reports whether a Machine may have joined or left a ScheduledMachine, a pool or a watch filter.
+func controllerOrLabelsChanged(before, after *clusterv1.Machine) bool {
 	hasSameController := reflect.DeepEqual(metav1.GetControllerOfNoCopy(before), metav1.GetControllerOfNoCopy(after))
 	return !hasSameController || !maps.Equal(before.Labels, after.Labels)
 }

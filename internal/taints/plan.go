@@ -33,8 +33,8 @@ type Plan struct {
 	// Forgotten taints are dropped from the applied-taints annotation because they are neither declared nor on
 	// the Node.
 	Forgotten []v1alpha1.NodeTaint
-	// GivenUp taints are dropped from the applied-taints annotation because another user changed them or Cluster
-	// API now manages them. They stay on the Node.
+	// GivenUp taints are dropped from the applied-taints annotation because another user changed them, their key is
+	// reserved, or Cluster API now manages them. They stay on the Node.
 	GivenUp []v1alpha1.NodeTaint
 	// Adopted lists the taints that an older controller wrote to the applied-taints annotation without a value.
 	// The plan adds the declared value to the annotation. These taints are also listed in Unchanged.
@@ -132,7 +132,8 @@ func (p *Plan) addDeclared(index factIndex, desired []v1alpha1.NodeTaint) (decla
 
 // planRecorded decides which entries of the applied-taints annotation to keep, complete with a value, or
 // drop. planPresent and planMissing handle the entries of taints that are being added, updated or removed on
-// the Node.
+// the Node, and of undeclared taints whose value someone else has changed.
+// rule.Record is the action on the annotation, and rule.List is the action on spec.taints.
 func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 	for _, taint := range record {
 		facts := index.lookup(taint)
@@ -148,7 +149,7 @@ func (p *Plan) planRecorded(index factIndex, record []v1alpha1.NodeTaint) {
 			taint.Value = *facts.Declared
 			p.Adopted = append(p.Adopted, taint)
 			p.Owned = append(p.Owned, taint)
-		case rule.Record == GiveUp:
+		case rule.Record == GiveUp: // The key is reserved, or Cluster API manages the taint.
 			p.GivenUp = append(p.GivenUp, taint)
 		case rule.Record == Remove && facts.Present == nil:
 			p.Forgotten = append(p.Forgotten, taint)
@@ -175,7 +176,7 @@ func (p *Plan) planPresent(index factIndex, taints []corev1.Taint) {
 			p.Owned = append(p.Owned, toNodeTaint(*taint))
 		case facts.Declared != nil && rule.Owner == Ours:
 			p.Unchanged = append(p.Unchanged, present)
-		case facts.Declared != nil:
+		case facts.Declared != nil: // Another user or controller has set the declared value, and keeps owning the taint.
 			p.Satisfied = append(p.Satisfied, present)
 		}
 		p.Taints = append(p.Taints, *taint)

@@ -19,7 +19,7 @@ package taints
 import "strings"
 
 // ReservedKey reports whether a taint key is reserved for Kubernetes, Cluster API, Aether or this provider.
-// Users cannot declare such taints, and a [Plan] never changes them, except to remove this provider's own
+// Users cannot declare such taints, and [For] never changes them, except to remove this provider's own
 // startup and shutdown taints. Only the prefix before the slash is checked, so a key without a prefix is
 // never reserved.
 func ReservedKey(key string) bool { return reservedOwner(key) != "" }
@@ -30,7 +30,7 @@ func reservedOwner(key string) Owner {
 	if !found {
 		return ""
 	}
-	if IsNotice(key) {
+	if IsNotice(key) { // The keys of shutdownNotice use the cluster autoscaler's subdomain of kubernetes.io.
 		return Ours
 	}
 
