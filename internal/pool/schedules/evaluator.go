@@ -82,7 +82,7 @@ func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources
 		return nil, err
 	}
 
-	lastStarts := p.LastStarts()
+	lastStarts := p.LastStarts() // With startEarly set to auto, the duration of these scale-ups gives the lead time.
 	for _, sp := range matching {
 		if !sp.DeletionTimestamp.IsZero() {
 			continue
@@ -150,7 +150,8 @@ func (e *Evaluator) WithVariable(sources []sizing.Source, cluster *clusterv1.Clu
 		return append(sources, s)
 	}
 
-	// A control plane is not scheduled, except to grow back after an earlier scale-down.
+	// This MachineDeployment has a control plane or etcd label, as in Rancher. It is not scheduled, except to grow back
+	// after an earlier scale-down.
 	restoring := sizing.RestoreControlPlane(p.State(), []sizing.Source{s})
 	if len(restoring) > 0 {
 		return append(sources, restoring...)
@@ -204,7 +205,8 @@ func (e *Evaluator) Bookings(ctx context.Context, cluster client.ObjectKey) (boo
 	return booked.Set, err
 }
 
-// readBookings reads the Bookings of each Cluster only once.
+// readBookings reads the Bookings of each Cluster only once. If the manager cannot watch Bookings, for example without
+// RBAC permissions, the result names that problem and the error is nil. A missing CRD means that there are no Bookings.
 func (e *Evaluator) readBookings(ctx context.Context, cluster client.ObjectKey) (clusterBookings, error) {
 	booked, found := e.booked[cluster]
 	if found {

@@ -100,8 +100,8 @@ func (t Target) hasJustBridged(now time.Time) bool {
 	})
 }
 
-// hasBegunBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
-func (t Target) hasBegunBooking(now time.Time) bool {
+// hasRunningOrRecentBooking reports whether an active schedule of the pool has a Booking that is running or has just ended.
+func (t Target) hasRunningOrRecentBooking(now time.Time) bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool {
 		isActiveWithBookings := s.IsActive() && s.hasBookings()
 		return isActiveWithBookings && s.plan.IsBookedBefore(now)
@@ -170,7 +170,7 @@ func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (S
 		return withBooking.Wanted, true
 	}
 
-	// A Booking that wakes the pool also counts if there is no own size to compare.
+	// A Booking that wakes a hibernating pool also counts if the saved size is lost or unreadable, and cannot be compared.
 	wakes := withBooking.Target.Own && !withoutBooking.Target.Own
 	ownSizeIsUnknown := d.seen.LostSize != nil || d.InvalidSavedSize() != ""
 	return withBooking.Wanted, wakes && ownSizeIsUnknown
@@ -189,7 +189,7 @@ func (s Source) withActive(active bool) Source {
 // has since lost, for example in a rename. [settlingEnd] then keeps the pool from shrinking until it starts again.
 // The evidence is the stored next transition: it is later than the start for that Booking, or adds no replicas.
 func (s Source) lostLeadTimeOfBooking(stored State, now time.Time) bool {
-	if !s.hasBookings() || !s.LearnsLeadTime {
+	if !s.hasBookings() || !s.LearnsLeadTime { // LearnsLeadTime is true only while no measured start is known.
 		return false
 	}
 	if s.IsActive() || schedule.Overridden(s.State.Reason) {

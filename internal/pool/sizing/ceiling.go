@@ -25,13 +25,13 @@ import (
 //
 // For example, with an outside size of 1, a pool of 3 shrinks to 1, a pool of 0 stays at 0, and the bounds 0-5 become 0-1.
 
-// isCeiling reports whether the pool hibernates now.
-func (t Target) isCeiling() bool { return t.Hibernates && !t.Own }
+// isHibernatingNow reports whether the pool hibernates now.
+func (t Target) isHibernatingNow() bool { return t.Hibernates && !t.Own }
 
 // sizeFor returns Size without the part by which hibernation would raise a pool. It compares with the saved size, so that
 // scaling during the night makes no new size due.
 func (t Target) sizeFor(s State) Size {
-	if !t.isCeiling() {
+	if !t.isHibernatingNow() {
 		return t.Size
 	}
 
@@ -59,13 +59,13 @@ func beforeHibernation(s State) State {
 	return before
 }
 
-// hasWholeCeiling reports whether the pool was given the whole outside size of unchanged schedules. Earlier releases
+// keepsFullOutsideSize reports whether the pool was given the whole outside size of unchanged schedules. Earlier releases
 // do that even for a smaller pool. It keeps that size for the night, because an upgrade must remove no Machine.
 //
 // If the pool is taken over, a tool has lowered its own size instead. Waking would not apply that size.
-func (t Target) hasWholeCeiling(s State) bool {
+func (t Target) keepsFullOutsideSize(s State) bool {
 	unchanged := !s.seen.Settling.inProgress() && s.seen.RaisedTo == t.Raise.Max
-	return t.isCeiling() && unchanged && !s.TakenOver && s.Applied.Size == t.Size
+	return t.isHibernatingNow() && unchanged && !s.TakenOver && s.Applied.Size == t.Size
 }
 
 // CeilingSuffix returns the words that follow a description of the outside size if a smaller pool keeps its size, or "".

@@ -60,17 +60,17 @@ func decideSize(in Input) Decision {
 	// The end of a Booking does not undo earlier manual scaling.
 	stored.seen.Manual = c.trackManualSize(stored)
 	current.seen.Manual = stored.seen.Manual
-	c.manualReplicas = stored.seen.Manual.replicasUnder(goal.Target)
-	if goal.Target.IsBooked() { // The bounds of the night can allow more replicas than the pool's own size.
-		c.manualReplicas = max(c.manualReplicas, wanted(stored, goal.Target.withoutBookings().Sources).Limit())
+	c.replicasWithoutBookings = stored.seen.Manual.replicasUnder(goal.Target)
+	if goal.Target.IsBooked() { // A Booking must not remove replicas that the outside bounds would allow.
+		c.replicasWithoutBookings = max(c.replicasWithoutBookings, wanted(stored, goal.Target.withoutBookings().Sources).Limit())
 	}
 
 	d := Decision{Goal: c.Goal, Obstacle: c.findObstacle(), in: in}
 	switch {
-	case d.IsFrozen(): // A move or a restore needs the pool exactly as it is.
+	case d.IsFrozen(): // A ScheduledPool is paused without the plugin, as for a move or a restore, so nothing may change.
 		d.State = in.State
-	case d.IsPaused(): // The Nodes accept Pods again, so they need a new grace period afterwards.
-		d.State = in.withMaximumRestored().withGracePeriodReset().withBoundsRestored()
+	case d.IsPaused(): // With `kubectl 5spot pause`, the Nodes accept Pods again, so they need a new grace period afterwards.
+		d.State = in.withMaximumRestored().withGracePeriodReset().withAutoscalerHoldEnded()
 	case d.Obstacle != nil: // Edits are not recorded, so they settle when the obstacle has ended.
 		d.State = suspended(c.onlyAdd(stored), in)
 	case !c.mayRemove(): // An edit must settle first.
@@ -79,7 +79,7 @@ func decideSize(in Input) Decision {
 	case !goal.isScheduled(): // The last schedule was deleted or disabled.
 		d.State = goal.unscheduled(current)
 		d.Unscheduled = true
-		d.Released = true
+		d.Released = true // This is the deprecated name of Unscheduled.
 	case c.unsettled: // An edit is settling, but the size need not wait for it.
 		d.State = c.follow(current)
 	default:
@@ -92,20 +92,21 @@ func decideSize(in Input) Decision {
 	return d
 }
 
-// wanted returns the size that the valid and enabled schedules ask for now.
+// wanted returns the size that the valid and enabled schedules ask for now. The pool's own size, which it would have
+// without schedules, is the lower limit in the window of a hibernation schedule, or if it has only peaks or no schedule.
 func wanted(s State, sources []Source) Goal {
 	goal := Goal{Target: combine(sources), Own: s.ownSize()}
-	if goal.Target.isCeiling() && s.wasResizedBelowHeldSize() { // A tool has lowered a hibernating pool's own size.
+	if goal.Target.isHibernatingNow() && s.toolWantsFewerReplicas() { // With takeOver, a GitOps tool's write changes the saved size.
 		goal.Own.Replicas = *s.Saved.Replicas
 	}
 
 	switch {
 	case !goal.needsOwnSize():
-		goal.Wanted = goal.Target.sizeFor(s)
+		goal.Wanted = goal.Target.sizeFor(s) // Hibernation does not raise a pool that is below its outside size.
 	case goal.Own.Size().Covers(goal.Target.Size):
 		goal.Wanted = goal.Own.Size()
 		goal.IsAwake = true
-	default:
+	default: // A peak exceeds the own size.
 		goal.Wanted = Largest(goal.Own.Size(), goal.Target.Size)
 	}
 	return goal
@@ -129,14 +130,14 @@ func (c situation) findObstacle() *Obstacle {
 		}
 	}
 
-	if c.lacksOwnSize() {
+	if c.cannotReadOwnSize() {
 		return &Obstacle{ScaleFailedReason, c.in.State.InvalidSavedSize()}
 	}
 	return nil
 }
 
-// lacksOwnSize reports whether the pool should return to a saved size that cannot be read.
-func (c situation) lacksOwnSize() bool {
+// cannotReadOwnSize reports whether the pool should return to a saved size that cannot be read.
+func (c situation) cannotReadOwnSize() bool {
 	return c.needsOwnSize() && c.in.State.InvalidSavedSize() != ""
 }
 
@@ -148,16 +149,17 @@ func (c situation) mayRemove() bool {
 		return true
 	case !c.isScheduled(): // The last schedule may be about to return under another name.
 		return !c.in.State.isControlled()
-	case !c.due: // The size is unchanged, so a running grace period continues, unless the edit hides a window.
-		return !c.missedWindow
+	case !c.due: // No new size is due, so a grace period continues, unless the earlier schedules may have cancelled it.
+		return !c.mayHaveMissedWindow
 	default:
-		return c.expected || c.requested // The earlier schedules would shrink the pool now too, or a user has asked for it.
+		return c.expected || c.requested // The earlier schedules would shrink the pool now too, or a user has stopped or resumed it.
 	}
 }
 
-// onlyAdd follows unsettled or incomplete schedules as far as that lowers nothing. The rest stays due.
+// onlyAdd applies the part of the wanted size that lowers nothing, while an edit is unsettled or a schedule is invalid.
+// The rest stays due.
 func (c situation) onlyAdd(s State) State {
-	if c.lacksOwnSize() {
+	if c.cannotReadOwnSize() {
 		return s
 	}
 	if c.isPureGrowth(s) {
@@ -169,7 +171,7 @@ func (c situation) onlyAdd(s State) State {
 		s.Applied.Since = instants.Latest(s.Applied.Since, c.Target.Since)
 	}
 
-	if c.lostLeadingSchedule(s) { // Only peaks may raise the pool meanwhile.
+	if c.lostLeadingSchedule(s) { // The schedule that set the size may return, so only peaks raise the pool meanwhile.
 		return c.growEarly(s, c.Target.Raise, c.Target.Raise.Min)
 	}
 	return c.growEarly(s, c.Wanted, c.fewestReplicas())
@@ -183,8 +185,8 @@ func (c situation) isPureGrowth(s State) bool {
 		return false
 	}
 
-	isFirstSize := s.Applied.Mode != Sized
-	if s.GracePeriod != nil { // Its bounds do not count, because they only hold the autoscaler.
+	isFirstSize := s.Applied.Mode != Sized // The pool is newly scheduled, has its own size, or was sized by another controller.
+	if s.GracePeriod != nil {              // Its bounds do not count, because they only hold the autoscaler.
 		return isFirstSize || c.asksForMore(s, c.Wanted)
 	}
 
@@ -219,7 +221,8 @@ func (c situation) growEarly(s State, size Size, replicas int32) State {
 
 	grown.Applied.Mode = Sized
 	grown.Applied.Size = Largest(s.Applied.Size, size)
-	if c.Target.Raise.Max > s.Replicas { // A peak that only raises the bounds must not claim the replicas that exist.
+	// RaisedTo marks replicas for removal at the end of a peak, so it ignores a peak that the pool's replicas already reach.
+	if c.Target.Raise.Max > s.Replicas {
 		grown.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max)
 	}
 
@@ -239,7 +242,7 @@ func (c situation) follow(s State) State {
 		s = c.resize(s)
 	}
 
-	if c.isStartedBelowMinimum(s) { // A start undoes a manual scale-down, even if no new size is due.
+	if c.isStartedBelowMinimum(s) { // `kubectl 5spot start` undoes a manual scale-down, even if no new size is due.
 		s.Replicas = c.startedReplicas()
 	}
 	return s
@@ -256,17 +259,17 @@ func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestRe
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
 
-	scaledUpByOthers := s.Replicas > c.Limit() && s.GracePeriod == nil
-	if !scaledUpByOthers {
+	hasNewSurplus := s.Replicas > c.Limit() && s.GracePeriod == nil
+	if !hasNewSurplus {
 		return c.resize(next)
 	}
 
-	// Of the results below, only resize removes the replicas that others have added.
-	wakes := c.Target.Own && !c.raiseEnds(s)
+	// The surplus comes from the previous scheduled size or from manual scaling. Of the results below, only resize removes it.
+	wakes := c.Target.Own && !c.peakEnds(s)
 	if wakes {
 		return c.withWantedSize(next)
 	}
-	if !c.keepsMaximum(s) {
+	if !c.keepsMaximum(s) { // This is the usual scale-down, for example at the end of a window.
 		return c.resize(next)
 	}
 
@@ -283,28 +286,30 @@ func (c situation) apply(s State) State {
 // Such a change does not remove the replicas that a user or another controller has added.
 func (c situation) keepsMaximum(s State) bool {
 	isTransition := c.transition || s.seen.Settling.Transition
-	if isTransition || s.wasResizedBelowHeldSize() {
+	if isTransition || s.toolWantsFewerReplicas() { // With takeOver, a GitOps tool can shrink a hibernating pool.
 		return false
 	}
 
 	hadScheduledSize := s.Applied.Mode == Sized && !s.seen.Own
-	if !hadScheduledSize || c.Target.Own {
+	if !hadScheduledSize || c.Target.Own { // The old or the new size is not set by the schedules alone.
 		return false
 	}
 
-	if c.raiseEnds(s) {
+	if c.peakEnds(s) {
 		return c.Wanted.Covers(s.Applied.Size)
 	}
 	return c.Target.Size.Max >= s.Applied.Size.Max
 }
 
-// raiseEnds reports whether the schedules without an outside size ask for less than before.
-func (c situation) raiseEnds(s State) bool { return c.Target.Raise.Max < s.seen.RaisedTo }
+// peakEnds reports whether the schedules without an outside size ask for less than before.
+func (c situation) peakEnds(s State) bool { return c.Target.Raise.Max < s.seen.RaisedTo }
 
 // recordAsApplied notes that the wanted size is no longer due.
 func (c situation) recordAsApplied(s State) State {
 	s.seen.Surplus = s.runningPeriods() // The period of an earlier release depends on s.Applied, which changes below.
-	if c.missedWindow {                 // That window would have cancelled the grace period.
+
+	// A window that passed unseen, for example while the manager was down, would have cancelled the grace period.
+	if c.mayHaveMissedWindow {
 		s = s.withGracePeriodReset()
 	}
 
@@ -313,7 +318,7 @@ func (c situation) recordAsApplied(s State) State {
 	s.seen.RaisedTo = max(s.seen.RaisedTo, c.Target.Raise.Max) // settle lowers it after the grace period.
 	s.seen.Settling.Due = false
 	s.seen.Settling.Transition = false
-	if s.seen.Next.hasPassed(c.in.Now) {
+	if s.seen.Next.hasPassed(c.in.Now) { // This transition must not count again. settle stores the next one.
 		s.seen.Next = nextTransition{}
 	}
 	return s

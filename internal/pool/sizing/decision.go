@@ -126,7 +126,7 @@ func (d Decision) Result() State {
 	}
 	then := decideSize(Input{State: settled, Sources: d.in.Sources, Now: d.in.Now})
 	then.EndGracePeriod()
-	return then.withoutUnusedBounds(then.State)
+	return then.withOwnBoundsIfVariableOnly(then.State)
 }
 
 // Announcement describes the change that waits for the schedules to settle, or returns "" if there is none.

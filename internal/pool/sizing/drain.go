@@ -39,7 +39,7 @@ func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 		return longestDrain(schedulesWith(all, hasTimeout))
 	case slices.ContainsFunc(all, hadAsked):
 		return longestDrain(schedulesWith(all, func(one seenSchedule) bool { return hasTimeout(one) || hadAsked(one) }))
-	default: // For example, a user had added the replicas.
+	default: // For example, a user had added the replicas. There is no limit if any schedule sets none.
 		return longestDrain(all)
 	}
 }

@@ -37,8 +37,8 @@ type Goal struct {
 	// Wanted is the size that the schedules ask for. IsAwake is true if that is the pool's own size.
 	Wanted  Size
 	IsAwake bool
-	// manualReplicas is the number of replicas that the pool would keep without its Bookings, or zero.
-	manualReplicas int32
+	// replicasWithoutBookings is the number of replicas that the pool would keep without its Bookings, or zero.
+	replicasWithoutBookings int32
 }
 
 func (g Goal) isScheduled() bool { return len(g.Target.Sources) > 0 }
@@ -50,7 +50,7 @@ func (g Goal) Limit() int32 {
 	switch {
 	case g.needsOwnSize():
 		return max(g.Wanted.Max, g.Own.Replicas)
-	case g.Target.isCeiling():
+	case g.Target.isHibernatingNow():
 		return max(g.Wanted.Max, min(g.Own.Replicas, g.Target.Outside.Max))
 	default:
 		return g.Wanted.Max
@@ -58,7 +58,7 @@ func (g Goal) Limit() int32 {
 }
 
 // Remaining returns the number of replicas that a scale-down leaves.
-func (g Goal) Remaining() int32 { return max(g.Limit(), g.manualReplicas) }
+func (g Goal) Remaining() int32 { return max(g.Limit(), g.replicasWithoutBookings) }
 
 // fewestReplicas returns the number of replicas to which a smaller pool grows.
 func (g Goal) fewestReplicas() int32 {

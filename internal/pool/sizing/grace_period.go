@@ -58,7 +58,7 @@ func (c situation) resize(s State) State {
 	start := periods[len(periods)-1].Start
 	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
 	keepsSize := !c.due && next.Replicas == s.Replicas
-	if continues && keepsSize {
+	if continues && keepsSize { // Bounds that a user has edited during the grace period stay.
 		return next
 	}
 
@@ -89,7 +89,7 @@ func planSurplus(running []surplus, replicas, limit int32, now time.Time) (perio
 }
 
 // lowerOrWait lowers the replicas, and records the drain timeout for the Machines that this removes. While Cluster API would
-// skip a drain, it waits instead, for at most that timeout.
+// skip a drain, it waits instead, for at most the shorter of that timeout and the one in the pool's Machine template.
 func (c situation) lowerOrWait(s State, replicas int32) State {
 	earlier := s.seen.NodeLookup
 	s.seen.NodeLookup = nodeLookup{}
@@ -131,7 +131,7 @@ func (s State) NodeLookupEnd() time.Time { return s.seen.NodeLookup.Until }
 
 // runningPeriods returns the running grace periods, earliest first. Earlier releases store only one, without its size.
 func (s State) runningPeriods() []surplus {
-	if s.GracePeriod == nil || s.GracePeriod.Start.IsZero() {
+	if s.GracePeriod == nil || s.GracePeriod.Start.IsZero() { // A zero start marks a period that must start again.
 		return nil
 	}
 

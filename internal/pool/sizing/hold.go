@@ -94,8 +94,8 @@ func (s State) withoutHold() State {
 	return s
 }
 
-// withBoundsRestored ends a hold, so that the autoscaler can work during a pause. A lifted hold stays, or it would start again.
-func (s State) withBoundsRestored() State {
+// withAutoscalerHoldEnded ends a hold, so that the autoscaler can work during a pause. A lifted hold stays, or it would start again.
+func (s State) withAutoscalerHoldEnded() State {
 	if s.hold.Lifted {
 		return s
 	}

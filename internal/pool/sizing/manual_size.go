@@ -46,7 +46,7 @@ func (c situation) trackManualSize(s State) manualSize {
 	}
 
 	regular := c.Target.withoutBookings()
-	regularKeepsThem := regular.sizeFor(s).Max >= s.Applied.Size.Max || regular.hasWholeCeiling(s)
+	regularKeepsThem := regular.sizeFor(s).Max >= s.Applied.Size.Max || regular.keepsFullOutsideSize(s)
 	if s.seen.Own || !regularKeepsThem {
 		return s.seen.Manual
 	}

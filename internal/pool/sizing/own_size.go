@@ -108,9 +108,9 @@ func (g Goal) saveOwnSize(s State) State {
 	return s
 }
 
-// withoutUnusedBounds gives a pool its own bounds back when it has lost its last ScheduledPool, because the variable
+// withOwnBoundsIfVariableOnly gives a pool its own bounds back when it has lost its last ScheduledPool, because the variable
 // sets no bounds.
-func (g Goal) withoutUnusedBounds(s State) State {
+func (g Goal) withOwnBoundsIfVariableOnly(s State) State {
 	setsBounds := g.Target.HasScheduledPool() || s.GracePeriod != nil
 	if !setsBounds && s.Saved.Bounds != invalidBounds {
 		s.Bounds = s.ownBounds()

@@ -53,18 +53,19 @@ type news struct {
 	expected bool
 	// requested is true if a user has stopped or resumed a schedule, and no other schedule has an unsettled edit.
 	requested bool
-	// missedWindow is true if the settled schedules may have asked for a larger size since the manager last acted.
-	missedWindow bool
+	// mayHaveMissedWindow is true if the settled schedules may have asked for a larger size since the manager last acted.
+	mayHaveMissedWindow bool
 }
 
-// readNews compares the schedules with the stored ones. It returns the state with the current ones recorded.
+// readNews finds the edits, transitions and overrides since the manager last wrote the pool. It also returns the state
+// with the current schedules recorded. stored.seen.Next is the transition that the last settled schedules predicted.
 func readNews(stored State, goal Goal, in Input) (State, news) {
 	target := goal.Target
 	hasStoredSchedules := stored.seen.exists()
 	happened := news{
-		transition:   hasNewTransition(stored, target),
-		expected:     stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
-		missedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
+		transition:          hasNewTransition(stored, target),
+		expected:            stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
+		mayHaveMissedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
 	}
 
 	// A pool that already has its size from a release without settling has nothing to settle.
@@ -82,6 +83,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 
 	overrides := findOverrideChanges(stored.seen.Overrides, target, in.Now, happened.unsettled)
 	current.seen.Overrides = overrides.current
+	// A user's stop or resume need not wait for earlier edits of the same schedule to settle.
 	happened.requested = len(edits) == 0 && overrides.acceptsEdits(current.seen.Settling.Changed, target)
 
 	if hasStoredSchedules {
@@ -90,7 +92,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 		passedUnstoredTransition := happened.unsettled && target.hasJustBridged(in.Now)
 		passedTransition := stored.seen.Next.hasPassed(in.Now) || passedUnstoredTransition
 		regularMayHaveChanged := passedTransition || overrides.resumed || settles
-		changedDuringBooking := regularMayHaveChanged && target.hasBegunBooking(in.Now)
+		changedDuringBooking := regularMayHaveChanged && target.hasRunningOrRecentBooking(in.Now)
 
 		happened.started = overrides.started || changedDuringBooking
 		happened.transition = happened.transition || overrides.stopsPool(current, target)
@@ -100,8 +102,8 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	return current, happened
 }
 
-// hasNewTransition reports whether the clock has passed a transition. An edit can move the previous transition, which
-// is no new one. Earlier releases do not store the next one.
+// hasNewTransition reports whether the clock has passed a transition. An edit can also move the previous transition, so
+// that counts only if it is at or after the stored next transition. State from an earlier release has none to compare.
 func hasNewTransition(s State, t Target) bool {
 	var since time.Time
 	for _, source := range t.Sources {
@@ -125,7 +127,7 @@ func (g Goal) isDue(s State, transition bool) bool {
 		return true
 	case s.Applied.Mode != record.Mode:
 		return true
-	case s.Applied.Size != record.Size && !g.Target.hasWholeCeiling(s): // A hibernating pool keeps an earlier release's larger size.
+	case s.Applied.Size != record.Size && !g.Target.keepsFullOutsideSize(s): // A hibernating pool keeps an earlier release's larger size.
 		return true
 	case g.IsAwake: // The pool already has its own size.
 		return false
@@ -218,7 +220,9 @@ func settlingEnd(s State, t Target, in Input) time.Time {
 	end := in.Now.Add(in.SettlingTime + time.Second - 1).Truncate(time.Second) // Round up, because only seconds are stored.
 	for _, source := range t.Sources {
 		state := source.State
+		// LearnsLeadTime is true only while no measured start is known.
 		lostLeadTime := source.LearnsLeadTime && state.Reason == v1alpha1.OutOfWindowReason
+		// A transition that was applied after the last window, and shortly before the next one, was an early start.
 		hadStarted := state.Since.Before(s.Applied.Since) && state.Until.Sub(s.Applied.Since) <= inputs.MaxAutoEarlyStart
 		lostEarlyStart := lostLeadTime && hadStarted
 		if lostEarlyStart || source.lostLeadTimeOfBooking(s, in.Now) {
@@ -307,18 +311,20 @@ func (c situation) settle(s State) State {
 		s.seen.Manual = manualSize{}
 	}
 
+	// Schedules with both sizes and no takeOver never restore the saved replicas, which stay only until a new size or a window.
 	replacesOwnSize := c.due || c.Target.Active
 	if replacesOwnSize && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
 		s.Saved.Replicas = nil // It would become outdated.
 	}
-	return c.withoutUnusedBounds(s)
+	return c.withOwnBoundsIfVariableOnly(s)
 }
 
 // suspended returns the state of a pool with an invalid input. When that is repaired, the grace period starts again,
-// because the Nodes accept Pods meanwhile. So does the settling time.
+// because the Nodes accept Pods meanwhile. An unfinished settling time starts again too.
 func suspended(s State, in Input) State {
 	s.seen.Next = in.State.seen.Next // All later transitions of the valid schedules count as new.
-	if !s.hasSizeOf(in.State) {
+
+	if !s.hasSizeOf(in.State) { // The valid schedules have raised the pool. The name lets a copy of the pool ignore this state.
 		s.seen.Pool = in.PoolName
 	}
 

@@ -44,9 +44,9 @@ func (s State) held() string {
 	}
 }
 
-// wasResizedBelowHeldSize reports whether a tool has asked for fewer replicas than the schedule has left the pool with. Those
+// toolWantsFewerReplicas reports whether a tool has asked for fewer replicas than the schedule has left the pool with. Those
 // replicas then do not count as the pool's own, unlike ones that a user has added.
-func (s State) wasResizedBelowHeldSize() bool {
+func (s State) toolWantsFewerReplicas() bool {
 	if !s.TakenOver || !s.Saved.hasReplicas() {
 		return false
 	}
