@@ -43,7 +43,7 @@ type NodeIndexFunc func(ctx context.Context, cluster client.ObjectKey) leftbehin
 func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) (err error) {
 	for i := range o.pools {
 		p := &o.pools[i]
-		if p.poolOrClusterPaused || p.withoutConnection {
+		if p.poolOrClusterPaused || p.clusterIsUnwatched {
 			continue
 		}
 		index := indexOf(ctx, p.ClusterKey())

@@ -44,14 +44,14 @@ func setPoolsReportedCondition(sp *v1alpha1.ScheduledPool, pools int) {
 	status.Set(sp, metav1.Condition{Type: pool.PoolsReportedCondition, Status: metav1.ConditionFalse, Reason: pool.TooManyPoolsReason, Message: message})
 }
 
-// observeShard notes whether the manager's watch filter excludes the pool or its Cluster.
-func (p *observedPool) observeShard(cluster *clusterv1.Cluster, filter string) {
+// observeWatchFilter notes whether the manager's watch filter excludes the pool or its Cluster.
+func (p *observedPool) observeWatchFilter(cluster *clusterv1.Cluster, filter string) {
 	const problem = "%s lacks the label %s=%s, so the manager of this ScheduledPool does not %s. Add the label, or give each shard its own ScheduledPool"
 	switch {
 	case !index.Ours(cluster, filter):
 		p.unwatched = fmt.Sprintf(problem, "Cluster "+cluster.Name, clusterv1.WatchLabel, filter, "read its Nodes")
 		// The manager never connects to this Cluster. Waiting for its Nodes would report them as missing for ever.
-		p.withoutConnection = true
+		p.clusterIsUnwatched = true
 		p.taintedNodes = nil
 	case !index.Ours(p.Object, filter):
 		p.unwatched = fmt.Sprintf(problem, "the pool", clusterv1.WatchLabel, filter, "scale it")

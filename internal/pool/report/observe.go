@@ -87,9 +87,9 @@ type observedPool struct {
 	// ignoredVariable warns that the schedule variable is set while its feature gate is off. It is usually empty.
 	ignoredVariable health.Finding
 	// unwatched explains that the manager's watch filter excludes the pool or its Cluster. It is usually empty. With
-	// withoutConnection, only Cluster API's count of Ready Machines is known.
-	unwatched         string
-	withoutConnection bool
+	// clusterIsUnwatched, only Cluster API's count of Ready Machines is known.
+	unwatched          string
+	clusterIsUnwatched bool
 	// unnamed is true if messages should omit the name of the pool.
 	unnamed bool
 	// previous is the last report about the pool. If there was none, it has the deadlines of all such pools.
@@ -164,7 +164,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 		return seen, err
 	}
 
-	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...)
+	seen.controlPlanes = pool.DescribeControlPlanes(controlPlanes...) // These pools run the control plane or etcd, and are not scheduled.
 
 	o.memory.nextStatus() // Only the decisions of the last status can be reused.
 	reader := Reader{
@@ -203,7 +203,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 		}
 
 		observed.hasNoControlPlane = capi.HasNoControlPlane(cluster)
-		observed.observeShard(cluster, o.WatchFilterValue)
+		observed.observeWatchFilter(cluster, o.WatchFilterValue)
 		observed.previous, _ = reports.Of(p)
 		observed.cause = o.causes[p.String()]
 		seen.pools = append(seen.pools, observed)
@@ -259,6 +259,8 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		unreachable:         capi.IsUnreachable(cluster),
 	}
 	observed.connectionFailure = r.KnownOutage.describe(ctx, cluster)
+
+	// Note the taints that the Cluster's topology declares for the pool, and any Machine that fails to get them.
 	if err := observed.observeTaintVariable(ctx, r.Evaluator.Reader, cluster); err != nil {
 		return observed, err
 	}
@@ -317,14 +319,14 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
-		if !p.withoutConnection {
+		if !p.clusterIsUnwatched {
 			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
 		}
 		if read != nil {
 			p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
 		}
 
-		if p.unreachable {
+		if p.unreachable { // Cluster API has lost its connection, so no Node is known to be Ready.
 			p.ReadyNodes = 0
 		}
 		if p.Unschedulable != "" {

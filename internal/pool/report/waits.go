@@ -30,8 +30,8 @@ type wait struct {
 	since  time.Time
 	// elapsed is the time from since to the current status.
 	elapsed time.Duration
-	// isLater is true if Ready already had the reason because of another pool, so that its time does not apply.
-	isLater bool
+	// afterAnotherPool is true if Ready already had the reason because of another pool, so that its time does not apply.
+	afterAnotherPool bool
 }
 
 // waits times the progress of each pool, because the Ready condition has the time of only one reason. A restart of the
@@ -46,8 +46,8 @@ func (w *waits) nextStatus() {
 	w.current = map[string]wait{}
 }
 
-// measure returns the wait for the progress in ready. It is zero for any other state. isLater applies to a new wait.
-func (w *waits) measure(pool string, ready metav1.Condition, isLater bool, now time.Time) wait {
+// measure returns the wait for the progress in ready. It is zero for any other state. afterAnotherPool applies to a new wait.
+func (w *waits) measure(pool string, ready metav1.Condition, afterAnotherPool bool, now time.Time) wait {
 	rule := health.RuleOf(ready.Reason)
 	isTimed := ready.Status != metav1.ConditionTrue && rule.Health == health.Progressing && rule.Delay > 0
 	if !isTimed {
@@ -56,7 +56,7 @@ func (w *waits) measure(pool string, ready metav1.Condition, isLater bool, now t
 
 	running := w.previous[pool]
 	if running.reason != ready.Reason {
-		running = wait{reason: ready.Reason, since: now, isLater: isLater}
+		running = wait{reason: ready.Reason, since: now, afterAnotherPool: afterAnotherPool}
 	}
 
 	running.elapsed = now.Sub(running.since)

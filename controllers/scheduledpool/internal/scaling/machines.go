@@ -48,7 +48,7 @@ const quickDeletion = 10 * time.Second
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
 func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d decide.Step) (ctrl.Result, error) {
-	if d.IsFrozen() {
+	if d.IsFrozen() { // A ScheduledPool is paused, as for a move. In contrast, `kubectl 5spot pause` cancels the shutdown below.
 		return ctrl.Result{}, nil
 	}
 
@@ -84,8 +84,9 @@ func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d de
 		return deadline, nil
 	}
 
+	// Terminating means that no drain or wait for volumes is running. Most such Machines are gone soon, and need no write.
 	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
-	if stage == shutdown.Terminating && now.Before(slowFrom) { // Spare the write for a Machine that is about to be gone.
+	if stage == shutdown.Terminating && now.Before(slowFrom) {
 		return slowFrom, nil
 	}
 
@@ -128,7 +129,7 @@ func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) 
 	if removal.TimedOut == "" {
 		removal = scaledown.Shutdown{Stage: scaledown.Removing}
 		remains := limit.RemainsOf(m, now)
-		if remains.Pods {
+		if remains.Pods { // The drain timed out before it had evicted all Pods.
 			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none") // An empty text would mean that it has not timed out.
 		}
 	}

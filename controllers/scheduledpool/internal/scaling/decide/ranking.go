@@ -93,13 +93,14 @@ const (
 )
 
 // rank returns the place of the Machine in the order of removal. The lowest rank goes first.
+// The cases are in that order, except for the last three: counted Machines precede uncounted and then protected ones.
 func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
 		return marked
 	case metav1.HasAnnotation(m.Machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
 		return markedByOthers
-	case why == forRemoval && isUnusable(m.Machine):
+	case why == forRemoval && isUnusable(m.Machine): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
 	case m.Stage == scaledown.Closing:
 		return closing
@@ -107,7 +108,7 @@ func (m Member) rank(why purpose) rank {
 		return notified
 	case isUnusable(m.Machine):
 		return unusable
-	case m.Protected:
+	case m.Protected: // The Node has the cluster-autoscaler's scale-down-disabled annotation.
 		return protected
 	case m.Pods == nil:
 		return uncounted
@@ -118,7 +119,7 @@ func (m Member) rank(why purpose) rank {
 
 // sortByRank puts the Machine to remove first at the front. Within a rank, it prefers the earliest grace period, the most
 // notices, the earliest announced drain, a cordon, and then the fewest Pods. A cordon has no rank of its own, because
-// the Node would then be chosen before it is known whether its Pods are protected.
+// the Node would then be chosen before it is known whether it is protected from a scale-down.
 func (o *Observed) sortByRank(members []Member, why purpose) {
 	for i := range members {
 		members[i].isCordoned = o.hasUnprotectedCordon(members[i].Machine)
@@ -127,7 +128,7 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 	slices.SortStableFunc(members, func(a, b Member) int {
 		return cmp.Or(
 			cmp.Compare(a.rank(why), b.rank(why)),
-			cmp.Compare(a.rank(forTaints), b.rank(forTaints)),
+			cmp.Compare(a.rank(forTaints), b.rank(forTaints)), // Among unusable Nodes, the tainted ones come first.
 			cmp.Compare(a.Since, b.Since),
 			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
 			a.Drain.Compare(b.Drain),
@@ -191,7 +192,7 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 	needsWrite := false
 	for i, m := range members {
 		isSurplus := i < surplus
-		isChosen := m.Stage != "" && m.Stage != scaledown.Reopening
+		isChosen := m.Stage != "" && m.Stage != scaledown.Reopening // Reopening means that its shutdown was cancelled.
 		acceptsPods := !m.isCordoned && !isUnusable(m.Machine)
 		goesFirst := isChosen || !acceptsPods
 
