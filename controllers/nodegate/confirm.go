@@ -42,7 +42,7 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 		err := w.confirm(ctx, change)
 		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that only lags catches up soon.
 		cannotConfirm := err != nil && !awaitsWatch
-		change.isUnconfirmed = cannotConfirm && isPastDeadline(change.in)
+		change.isUnconfirmed = cannotConfirm && wasGatedForWholeDeadline(change.in)
 		if err == nil || change.isUnconfirmed {
 			confirmed = append(confirmed, change)
 			continue
@@ -50,15 +50,15 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 
 		reasons = errors.Join(reasons, err)
 		w.mu.Lock()
-		w.recordWrite(ctx, node, change, err)
+		w.recordAttempt(ctx, node, change, err) // A failed request appears in the NodeGate's status. errOutdated does not.
 		w.mu.Unlock()
 	}
 	return confirmed, reasons
 }
 
-// isPastDeadline reports whether the Node has been gated for its whole deadline in this boot. The decision cannot tell,
-// because it stops the deadline as soon as the cached objects allow a release.
-func isPastDeadline(in gate.Input) bool {
+// wasGatedForWholeDeadline reports whether the Node has been gated for its whole deadline in this boot. The decision
+// cannot tell, because it stops the deadline as soon as the cached objects allow a release.
+func wasGatedForWholeDeadline(in gate.Input) bool {
 	sinceBoot := in.Now.Sub(in.State.Startup.At)
 	gatedInThisBoot := min(in.State.GatedFor(in.Now), sinceBoot)
 	return gatedInThisBoot >= in.Deadline()
@@ -74,7 +74,7 @@ func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 	case c.decision.Phase == gate.PhaseAgentReady:
 		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
 	case c.hasFailingWatch:
-		return errOutdated
+		return errOutdated // This release can also depend on cached objects that are not read again, such as Pods.
 	default:
 		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
 	}

@@ -248,7 +248,7 @@ func (w *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
 func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
 		Policy:           g.policy,
-		Node:             g.view(node),
+		Node:             g.withDryRunApplied(node),
 		Now:              w.clock.Now(),
 		Requirements:     g.requirements,
 		DaemonSetMissing: len(g.notFound) > 0,

@@ -142,7 +142,7 @@ func (w *gatedCluster) reconcileNode(ctx context.Context, name string) (requeueA
 	}
 
 	for _, change := range changes {
-		w.recordWrite(ctx, node, change, err)
+		w.recordAttempt(ctx, node, change, err)
 	}
 
 	if err == nil && gate.IsOlder(current.ResourceVersion, updated.ResourceVersion) {
@@ -247,8 +247,9 @@ func (g *runningGate) checkConflict(node *corev1.Node, change *taintChange, now 
 	return backoff
 }
 
-// recordWrite records and reports the result of writing a change. The caller must hold the lock.
-func (w *gatedCluster) recordWrite(ctx context.Context, node *corev1.Node, change taintChange, err error) {
+// recordAttempt records and reports the result of writing a change, or the failure to confirm it. It does not report
+// an error that an outdated cache or a shutdown caused. The caller must hold the lock.
+func (w *gatedCluster) recordAttempt(ctx context.Context, node *corev1.Node, change taintChange, err error) {
 	g, log := change.owner, ctrl.LoggerFrom(ctx, "NodeGate", change.owner.object.Name, "Node", node.Name)
 	g.store.Update(node, func(s *gate.NodeState) { s.Tainting = false })
 

@@ -97,8 +97,9 @@ func (g *runningGate) runs(s selection) bool {
 	return g != nil && g.synced && g.object.UID == s.UID && g.object.Generation == s.Generation
 }
 
-// view returns the Node as the gate sees it. In a dry run, the Node has the taint only if the gate would have added it.
-func (g *runningGate) view(node *corev1.Node) *corev1.Node {
+// withDryRunApplied returns the Node unchanged unless the gate is a dry run. In a dry run, it returns a copy that has
+// the taint only if the gate would have added it.
+func (g *runningGate) withDryRunApplied(node *corev1.Node) *corev1.Node {
 	if !g.object.Spec.DryRun {
 		return node
 	}
@@ -112,7 +113,7 @@ func (g *runningGate) view(node *corev1.Node) *corev1.Node {
 }
 
 func (g *runningGate) observe(node *corev1.Node, now time.Time) {
-	g.store.Observe(g.policy.Key, g.view(node), now)
+	g.store.Observe(g.policy.Key, g.withDryRunApplied(node), now)
 }
 
 // matchDaemonSets finds the gate's DaemonSets among all DaemonSets of the cluster.

@@ -131,7 +131,9 @@ func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 // only delay the agent Pod, so they are ignored when deciding whether the Node should run an agent. The
 // argument is not modified.
 //
-// A taint that only looks like a gate's is kept. It may last forever, and Aether's taint has no deadline.
+// A taint whose key looks like a NodeGate's is temporary only if it has the timeAdded that a gate sets, or the Node has
+// that gate's annotation. Otherwise it may last forever, and so would Aether's taint, which has no deadline.
+// Aether's own taint is always kept.
 func WithoutTemporaryTaints(node *corev1.Node) *corev1.Node {
 	return withoutTaints(node, func(t corev1.Taint) bool {
 		if isLifecycleTaint(t) {

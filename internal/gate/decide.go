@@ -105,6 +105,8 @@ type Decision struct {
 
 // Decide determines whether to add or remove a Node's startup taint. The first matching case sets the phase.
 // The caller writes the taint, and stores the returned state for the next call.
+//
+// AgentRemovesTaint is true for Aether's guard and false for a NodeGate. Only a NodeGate has a deadline.
 func Decide(in Input) Decision {
 	agents := in.eligibleAgents()
 	d := in.collectEvidence(agents)
@@ -115,19 +117,22 @@ func Decide(in Input) Decision {
 	remaining := in.graceEnd(d.State).Sub(in.Now)
 	switch {
 	case in.NotTolerated:
+		// The taint would block a Pod that is needed to remove it: an agent, another gate's agent or the manager.
 		d.Phase = PhaseNotTolerated
 	case !d.State.Eligible:
 		d.Phase = PhaseNotEligible
 	case d.State.AgentReady:
 		d.Phase = PhaseAgentReady
 	case in.ClusterOutage:
+		// No Node has had a Ready agent for OutageDelay, so the guard assumes a cluster-wide fault and stops tainting.
 		d.Phase = PhaseClusterOutage
 		d.RequeueAfter = RecheckInterval
 	case d.State.Startup.expired:
 		d.Phase = PhaseExpired
 	case !in.Held && in.wasInUseBefore(d.State, agents):
 		// The Node was in use before the gate or the agent was installed. Do not taint it until it has had a Ready
-		// agent, so that an installation cannot take a working Node out of service.
+		// agent, so that an installation cannot take a working Node out of service. A Node that holdUntilTainted still
+		// holds has not been in use.
 		d.Phase = PhaseNeverReady
 		d.RequeueAfter = max(remaining, 0)
 	case in.ColdStart:
@@ -197,7 +202,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 	startup := d.State.Startup
 	switch {
 	case in.AgentRemovesTaint:
-		return startup.NeedsTaint(in.Now)
+		return startup.NeedsTaint(in.Now) // Aether's guard taints once per start, and only within startupWindow.
 	case d.State.removals > 0:
 		return false // Someone else has removed the taint, so the grace period applies.
 	case in.Held:

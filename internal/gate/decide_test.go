@@ -65,7 +65,7 @@ func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 		ds := NewDaemonSet()
 		ds.CreationTimestamp = metav1.NewTime(Ago(time.Minute))
 		return aetherInput{node: NewNode(), daemonSet: ds, counts: calm, state: NodeState{
-			evaluated: true, EverReady: true, MissingSince: Ago(DefaultGracePeriod), Startup: Startup{At: long, Reason: ReasonNewNode, evaluated: true},
+			evaluated: true, EverReady: true, MissingSince: Ago(DefaultGracePeriod), Startup: Startup{At: long, Reason: ReasonNewNode, staleReadyKnown: true},
 		}}
 	}
 	rows := []struct {
@@ -83,7 +83,7 @@ func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 		}, PhaseNodeNotReady, "", false},
 		{"the Ready status predates a boot that was already gated", func(f *aetherInput) {
 			f.pods = []corev1.Pod{AgentPod(WithReadiness(corev1.ConditionTrue, long))}
-			f.state.Startup = Startup{At: Ago(time.Second), Reason: ReasonReboot, evaluated: true, staleReadyAt: long, tainted: true}
+			f.state.Startup = Startup{At: Ago(time.Second), Reason: ReasonReboot, staleReadyKnown: true, staleReadyAt: long, tainted: true}
 		}, PhaseStarting, "", false},
 		{"the Node has not been tainted since the boot", func(f *aetherInput) { f.state.Startup.tainted = false }, PhaseStarting, ReasonReboot, false},
 		{"the Node is older than the DaemonSet and never had a Ready agent", func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, "", false},

@@ -150,13 +150,13 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 	}
 
 	// Once per boot, note which Ready status is left over from before it.
-	if !s.Startup.evaluated {
-		s.Startup.evaluated = true
+	if !s.Startup.staleReadyKnown {
+		s.Startup.staleReadyKnown = true
 		s.Startup.staleReadyAt = in.lastStaleReadyTime()
 	}
 
-	// The Node also waits for an agent whose Ready status predates the boot or is younger than minReadySeconds. Such
-	// an agent is not down, so it does not start the grace period.
+	// The Node also waits for an agent whose Ready status is younger than minReadySeconds or, until startupWindow has
+	// passed, predates the boot. Such an agent is not down, so it does not start the grace period.
 	var down []Agent
 	for _, agent := range agents {
 		countsAsReady := func(pod Pod) bool { return pod.Ready && s.Startup.untilPodCounts(agent, pod, in.Now) == 0 }
@@ -178,6 +178,7 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 		s.removals = 0
 	}
 
+	// A restart can lose EverReady. Aether's guard stores a history, and a NodeGate infers it from the Pods' timestamps.
 	wasReadyUnobserved := !s.evaluated && in.failedSinceInstallation(down)
 	if in.InReadyHistory || wasReadyUnobserved {
 		s.EverReady = true
@@ -221,9 +222,9 @@ type Startup struct {
 	// tainted is true if the Node has had the startup taint since it joined or rebooted.
 	tainted bool
 	// staleReadyAt is the cutoff for outdated Pod status: a Ready condition set at or before this time is left
-	// over from before the Node joined or rebooted. evaluated is true once staleReadyAt is computed.
-	evaluated    bool
-	staleReadyAt time.Time
+	// over from before the Node joined or rebooted. staleReadyKnown is true once staleReadyAt is computed.
+	staleReadyKnown bool
+	staleReadyAt    time.Time
 
 	wait
 }
@@ -254,6 +255,7 @@ func (s Startup) untilPodCounts(agent Agent, pod Pod, now time.Time) time.Durati
 
 // lastStaleReadyTime returns the latest Ready transition among the agent Pods whose Ready status is left
 // over from before the Node joined or rebooted. It returns the zero time if there is no such Pod.
+// It runs at the first evaluation of a boot, and assumes that a status that is already Ready then is left over.
 func (in Input) lastStaleReadyTime() (latest time.Time) {
 	for _, agent := range in.Agents {
 		for _, pod := range agent.Pods {
@@ -273,7 +275,7 @@ func (in Input) missingSince(down []Agent) time.Time {
 	case !in.State.MissingSince.IsZero():
 		return in.State.MissingSince
 	case in.State.evaluated || len(down) == 0:
-		return in.Now
+		return in.Now // The failure is new, or it involves no Pod, as with an unmet Node condition.
 	}
 
 	// This is the Node's first evaluation, so only the Pods can tell when the agents went down.

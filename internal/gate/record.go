@@ -46,8 +46,8 @@ type record struct {
 	BlockedPods  string    `json:"blockedPods,omitempty"`
 }
 
-// canBeStored reports whether RFC 3339 can express the times in UTC.
-func (r record) canBeStored() bool {
+// hasEncodableTimes reports whether RFC 3339 can express the times in UTC.
+func (r record) hasEncodableTimes() bool {
 	return codec.Encode([]time.Time{r.StartedAt.UTC(), r.StaleReadyAt.UTC(), r.FirstHeartbeat.UTC(), r.WaitingSince.UTC(), r.PausedAt.UTC()}) != ""
 }
 
@@ -94,7 +94,8 @@ func (in Input) waitsWithoutTaint(d Decision) bool {
 	return d.State.EverReady || !in.Predates(in.Agents)
 }
 
-// encode returns the record for this state. tainted is whether the Node has the taint after the decision.
+// encode returns the record for this state, which a NodeGate stores in a Node annotation to survive a restart of the
+// manager. tainted is whether the Node has the taint after the decision.
 func (s NodeState) encode(tainted bool) string {
 	stored := func(t time.Time) time.Time { return t.UTC().Truncate(time.Second) }
 	start := s.Startup
@@ -122,7 +123,8 @@ func (s NodeState) encode(tainted bool) string {
 	return codec.Encode(r)
 }
 
-// restore sets the state of a newly observed Node from its record. It ignores a missing or invalid record.
+// restore sets the state of a newly observed Node from its record, which is the text of a NodeGate's annotation.
+// It ignores a missing or invalid record.
 func (s *NodeState) restore(text string) {
 	if text == "" {
 		return
@@ -130,14 +132,14 @@ func (s *NodeState) restore(text string) {
 
 	var r record
 	err := json.Unmarshal([]byte(text), &r)
-	if err != nil || !r.canBeStored() {
+	if err != nil || !r.hasEncodableTimes() {
 		return
 	}
 
 	s.bootID = r.BootID
 	s.readyWith = r.ReadyWith
 	s.EverReady = r.ReadyWith != ""
-	s.Startup.evaluated = true
+	s.Startup.staleReadyKnown = true
 	s.Startup.staleReadyAt = r.StaleReadyAt
 	s.Startup.wait = wait{
 		restored:       true,

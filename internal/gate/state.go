@@ -40,9 +40,9 @@ type NodeState struct {
 	GatedSince time.Time
 	// nodeNotReady is true if the Node has the not-ready or unreachable taint.
 	nodeNotReady bool
-	// off is true while the Node is unreachable, and onSince is when that last ended.
-	off     bool
-	onSince time.Time
+	// unreachable is true while the Node is unreachable, and reachableSince is when that last ended.
+	unreachable    bool
+	reachableSince time.Time
 	// WrittenVersion is the Node's resourceVersion after this replica added the taint. It is cleared
 	// when the watch delivers that version or a later one.
 	WrittenVersion string
@@ -60,17 +60,17 @@ type NodeState struct {
 
 	// evaluated is true if the Node has been evaluated at least once.
 	evaluated bool
-	// Eligible is true if the agent DaemonSet targets the Node. AgentReady is true if the Node has a
-	// Ready agent now, and EverReady if it has had one at any time.
+	// Eligible is true if the gate applies to the Node; see [Policy.Applies]. AgentReady is true if the Node has all
+	// required agents and conditions now, and EverReady if it has had them at any time.
 	Eligible, AgentReady, EverReady bool
 	// readyWith holds a NodeGate's requirements at the time when the Node was last ready.
 	readyWith Names
 	// targetedBy is 0 if a NodeGate does not apply to the Node. Otherwise it is 1 plus the number of its DaemonSets there.
 	targetedBy int
-	// IneligibleSince is when the agent DaemonSet stopped targeting the Node. It is zero while the Node is eligible.
+	// IneligibleSince is when the gate stopped applying to the Node. It is zero while the Node is eligible.
 	IneligibleSince time.Time
-	// MissingSince is when the Node lost its last Ready agent. It is zero if an agent is Ready, the agent
-	// DaemonSet does not target the Node, or the Node itself is not Ready.
+	// MissingSince is when the Node began to lack a required agent or condition. It is zero if it lacks none, the
+	// gate does not apply to the Node, or the Node itself is not Ready.
 	MissingSince time.Time
 	// HeldOpenBy is the reason why the Node stays untainted although its agent has been missing for the whole
 	// grace period, or empty. EventEmitted is true once this replica has reported that in an Event.
@@ -179,12 +179,12 @@ func (store *Store) Observe(key Key, node *corev1.Node, now time.Time) {
 		s.WrittenVersion = ""
 	}
 
-	// s.off is true if the previous version was unreachable, so onSince stops advancing once the Node is reachable.
-	if s.off {
-		s.onSince = now
+	// s.unreachable still describes the previous version, so the first reachable version sets the final value.
+	if s.unreachable {
+		s.reachableSince = now
 	}
 
-	s.off = IsUnreachable(node)
+	s.unreachable = IsUnreachable(node)
 	s.nodeNotReady = HasNotReadyTaint(node)
 	s.placement = placementOf(node)
 
@@ -300,10 +300,10 @@ func (store *Store) Get(node *corev1.Node) (NodeState, bool) {
 // WaitingSince returns the time from which the startup taint has kept Pods off a running Node, or zero. A host that is
 // off waits for no agent, so the time starts again when it returns.
 func (s NodeState) WaitingSince() time.Time {
-	if s.off || s.GatedSince.IsZero() {
+	if s.unreachable || s.GatedSince.IsZero() {
 		return time.Time{}
 	}
-	return instants.Latest(s.GatedSince, s.onSince)
+	return instants.Latest(s.GatedSince, s.reachableSince)
 }
 
 // GatedFor returns the time that has passed since [NodeState.WaitingSince], or zero.

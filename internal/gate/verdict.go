@@ -80,6 +80,7 @@ func Judge(in Input, paused bool) Verdict {
 	case tainted:
 		return Verdict{Gated, fmt.Sprintf("NodeGate %s keeps new Pods off the Node with the taint %s", in.Name, in.Key)}
 	case IsInitializing(in.Node):
+		// The Node may still get labels or taints that change whether the gate applies to it.
 		return Verdict{Pending, "The Node is being initialized"}
 	case satisfied || in.wasInUseBefore(d.State, in.eligibleAgents()):
 		return Verdict{Standing: Passed}
