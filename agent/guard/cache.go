@@ -65,7 +65,7 @@ func trimNode(in any) (any, error) {
 		Status:     corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: node.Status.NodeInfo.BootID}},
 	}
 
-	kept.Annotations = gate.TaintAnnotations(node)
+	kept.Annotations = gate.TaintAnnotations(node) // They show which taints are temporary, and so only delay the agent.
 	kept.ManagedFields = nil
 	return kept, nil
 }

@@ -79,6 +79,7 @@ type Reconciler struct {
 }
 
 // Reconcile evaluates one Node and adds or removes the startup taint if needed.
+// The agent normally removes the taint. The guard removes it only if the DaemonSet no longer targets the Node.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
@@ -164,7 +165,7 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 		r.history.add(string(in.Node.UID))
 	}
 
-	r.store.CompareAndSwap(name, in.State, d.State)
+	r.store.CompareAndSwap(name, in.State, d.State) // If a watch event has changed the state, another reconcile follows.
 	if d.RequeueAfter > 0 {
 		ctrl.LoggerFrom(ctx).V(1).Info("Node has no Ready Aether agent", "since", d.State.MissingSince, "requeueAfter", d.RequeueAfter.String())
 	}

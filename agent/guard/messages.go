@@ -31,6 +31,7 @@ func explain(in gate.Input, d gate.Decision) string {
 	case d.Remove:
 		return "Removed the startup taint because the aether-agent DaemonSet has not targeted this Node since " + formatTime(d.State.IneligibleSince)
 	case d.State.HeldOpenBy != "":
+		// The maxClosed limit is reached, all agents are down, or the Node predates Aether and never had a Ready agent.
 		return fmt.Sprintf("%s. The startup taint was not added because %s. %s", missingAgentMessage(d), heldOpenCause(in, d.Phase), heldOpenRemedy)
 	case d.AddReason == gate.ReasonNewNode:
 		return "The Node is new and is tainted until its Aether agent is Ready. It was first seen at " + formatTime(d.State.Startup.At)

@@ -77,7 +77,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 			// Run on non-leader replicas too, so that a new leader already knows how long each agent has been missing.
 			NeedLeaderElection: new(false),
 			RateLimiter:        workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay),
-			NewQueue:           r.newQueue,
+			NewQueue:           r.newQueueWithClock,
 		}).
 		WatchesRawSource(r.nodeSource(mgr.GetCache())).
 		WatchesRawSource(r.podSource(mgr.GetCache())).
@@ -90,9 +90,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager) err
 		Complete(r)
 }
 
-// newQueue returns a client-go work queue. Unlike controller-runtime's default queue, it accepts an
+// newQueueWithClock returns a client-go work queue. Unlike controller-runtime's default queue, it accepts an
 // injected clock.
-func (r *Reconciler) newQueue(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workqueue.TypedRateLimitingInterface[reconcile.Request] {
+func (r *Reconciler) newQueueWithClock(name string, limiter workqueue.TypedRateLimiter[reconcile.Request]) workqueue.TypedRateLimitingInterface[reconcile.Request] {
 	return workqueue.NewTypedRateLimitingQueueWithConfig(limiter, workqueue.TypedRateLimitingQueueConfig[reconcile.Request]{
 		Name: name, Clock: r.Clock,
 	})

@@ -48,6 +48,7 @@ const conditionTimeout = time.Second
 func (r *Reconciler) conditionsMet(ctx context.Context) bool {
 	ctx, cancel := context.WithTimeout(ctx, conditionTimeout)
 	defer cancel()
+	// r.Gate holds local checks, such as whether the agent serves CNI requests.
 	conditions := append([]Condition{{Name: "the agent's Pod is Ready", Met: r.podReady}}, r.Gate...)
 	for _, c := range conditions {
 		err := c.Met(ctx)

@@ -146,8 +146,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 	if r.gated == nil {
+		// This taint is seen for the first time. Its start time is used only to report how long the Node waited.
 		r.gated = &gatedState{since: gate.Aether.TaintedSince(node, r.seenUntainted, r.Clock.Now())}
-		r.backoff.observeTaint(node, r.Clock.Now())
+		r.backoff.observeTaint(node, r.Clock.Now()) // Resets the backoff unless the taint suggests a conflict.
 	}
 
 	if !r.conditionsMet(ctx) {
@@ -193,7 +194,7 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	message := "Removed the startup taint from the Node"
 	log := ctrl.LoggerFrom(ctx)
 	since := r.gated.since
-	if !since.IsZero() {
+	if !since.IsZero() { // The time can be unknown if the taint was added before the agent started.
 		waited := max(0, r.Clock.Since(since)).Round(time.Second)
 		message += fmt.Sprintf(" after %s", waited)
 		log = log.WithValues("gated", waited.String())

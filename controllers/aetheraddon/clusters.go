@@ -70,6 +70,7 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 		return f, err
 	}
 
+	// A stale cache could hide a change in progress, and the rollout would then exceed maxClusters.
 	live := &v1alpha1.AetherAddon{}
 	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(addon), live); err != nil {
 		return nil, client.IgnoreNotFound(err)
@@ -105,6 +106,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	f := &fleet{addon: addon, patchErr: patchErr}
 	claims := r.buildClaims(addons.Items)
 	if !addon.DeletionTimestamp.IsZero() {
+		// No uninstall starts before this deadline, so that the user has time to create a replacement AetherAddon.
 		f.handoverDeadline = r.handoverDeadline(addon)
 		r.releaseAllClusters(f, claims, installations.Items, index.ByKey(clusters.Items))
 		return f, nil
@@ -112,7 +114,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 
 	selector, err := metav1.LabelSelectorAsSelector(&addon.Spec.ClusterSelector)
 	if err != nil {
-		f.selectorErr = err
+		f.selectorErr = err // The fleet stays empty, so no Cluster is changed or released.
 		return f, nil
 	}
 
@@ -140,6 +142,7 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 			f.members = append(f.members, m)
 		case selected:
 			f.conflicts = append(f.conflicts, claims.conflictMessage(cluster, owner))
+			// The conflict affects Ready only if the specs differ. During a rename, two AetherAddons have the same spec.
 			f.specConflict = f.specConflict || !claims.hasSameSpec(owner, addon)
 		case installation != nil && installation.Spec.AddonName == addon.Name:
 			f.planRemovalOrHandover(cluster, installation, owner)
@@ -254,6 +257,7 @@ func (all claims) owner(cluster *clusterv1.Cluster, installation *v1alpha1.Aethe
 		current = installation.Spec.AddonName
 	}
 
+	// The owner keeps a Cluster that it selects. It keeps all its Clusters while it cannot act, for example while paused.
 	isKept := slices.ContainsFunc(all, func(c claim) bool { return c.addon.Name == current && c.keeps(cluster) })
 	if isKept {
 		return current

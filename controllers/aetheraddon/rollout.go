@@ -56,8 +56,9 @@ const (
 )
 
 // selectBatch returns the Clusters to change now, so that at most maxClusters are in progress. Clusters
-// with an unfinished earlier change come first, because the new change may fix them. Removals come last,
-// which gives the user time to correct a mistyped selector. Otherwise, the input order is kept.
+// with an unfinished earlier change come first, because the new change may fix them. They count as in progress
+// only once they are picked. Removals from the other Clusters come last, which gives the user time to correct
+// a mistyped selector. Otherwise, the input order is kept.
 // Adopting a Cluster from another AetherAddon does not count toward the limit.
 func selectBatch(all []*member, maxClusters int) (picked []*member) {
 	free := maxClusters
@@ -130,13 +131,13 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 	m.unavailableCause = m.findUnavailableCause(true)
 	switch {
 	case installation != nil && installation.Spec.AddonName != desired.AddonName:
-		m.state = stateAwaitingTakeover
+		m.state = stateAwaitingTakeover // A takeover changes only the AetherInstallation, so it needs no connection.
 	case m.hasDesiredSpec() && m.becameReady():
-		m.state = stateUpToDate
+		m.state = stateUpToDate // Having been Ready once with this spec is enough. A later failure does not block the rollout.
 	case m.unavailableCause != "":
 		m.state = stateUnavailable
 	case m.hasDesiredSpec() || m.isRemoving():
-		m.state = stateInProgress
+		m.state = stateInProgress // A terminating AetherInstallation is recreated after its uninstall.
 	case installation != nil && !m.becameReady():
 		m.state = stateSuperseded
 	default:
@@ -157,8 +158,8 @@ func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherI
 	m.unavailableCause = m.findUnavailableCause(needsConnection)
 
 	// If the AetherAddon's deletionPolicy is Orphan, copy it even to a terminating AetherInstallation, so that
-	// users can give up on uninstalling from unreachable Clusters. The Delete policy is not copied, because it
-	// would overwrite an Orphan policy that a user set on that one AetherInstallation.
+	// users can give up on uninstalling from unreachable Clusters. The Delete policy is not copied to a terminating
+	// one, because it would overwrite an Orphan policy that a user set on that one AetherInstallation.
 	needsOrphanPolicy := addon.Spec.DeletionPolicy == orphan && installation.Spec.DeletionPolicy != orphan
 	switch {
 	case m.unavailableCause != "":
@@ -274,7 +275,8 @@ func isConnected(cluster *clusterv1.Cluster) bool {
 	return conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition)
 }
 
-// describeProgress returns the Cluster's name and the status that its AetherInstallation reports.
+// describeProgress returns the Cluster's name and the status that its AetherInstallation reports. It is called only
+// for a Cluster that is not Ready or that the rollout waits for. q shortens long messages.
 func (m *member) describeProgress(q *quoter) string {
 	if m.installation == nil {
 		return fmt.Sprintf("%s (the rollout has not reached this Cluster yet)", m.cluster.Name)

@@ -65,7 +65,7 @@ func applyStage(kind schema.GroupVersionKind) int {
 // applyAndPrune applies the desired objects that are missing or differ, deletes the ApplySet members that
 // are no longer desired, and updates the inventory.
 func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Client, inv *inventory, desired []*unstructured.Unstructured) (err error) {
-	// The ApplySet parent ConfigMap must list both the old and the new objects until pruning is done.
+	// The ApplySet parent ConfigMap must list the kinds of both the old and the new objects until pruning is done.
 	// Otherwise, a crash in between could leave old objects that are never pruned.
 	interim := parseParent(inv.parent)
 	final := newParent()
@@ -94,7 +94,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 			if applyStage(o.GroupVersionKind()) != stage {
 				continue
 			}
-			if !inv.matches(o) {
+			if !inv.canSkipApply(o) {
 				if err := r.applyObject(ctx, s, live, inv, o); err != nil {
 					return err
 				}
@@ -112,6 +112,7 @@ func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Cl
 			if err := inv.applyParent(ctx, live, interim); err != nil {
 				return err
 			}
+			// Record the host directories before any agent writes to them, so that an uninstall can clean them all.
 			if err := inv.recordCNIDirs(ctx, live, desired); err != nil {
 				return err
 			}

@@ -72,9 +72,9 @@ func withAgentsAnnotation(deployment *unstructured.Unstructured, agentsHash stri
 	return deployment, unstructured.SetNestedStringMap(deployment.Object, values, "spec", "template", "metadata", "annotations")
 }
 
-// verifiedAgents returns the hash of the latest agent version that is known to let Pods start, or "" if
+// lastVerifiedHash returns the hash of the latest agent version that is known to let Pods start, or "" if
 // there is none. The version agentsHash qualifies as soon as its canary (test) Pod has started.
-func (s *scope) verifiedAgents(inv *inventory, agentsHash string) string {
+func (s *scope) lastVerifiedHash(inv *inventory, agentsHash string) string {
 	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && (deploymentProblem(canary) == "" || s.startedCanary == agentsHash) {
 		return agentsHash
 	}

@@ -160,6 +160,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		// An AetherInstallation has the same name as its Cluster.
 		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, index.ClusterLifecycle())).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(workload.SameName)), builder.WithPredicates(workload.KubeconfigChanged())).
+		// Reconcile when the workload cluster connects, disconnects or keeps failing its health probes.
 		WatchesRawSource(r.Clusters.Source(workload.SameName)).
 		Build(r)
 	return err
@@ -174,7 +175,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		state, ok := r.states.LoadAndDelete(req.NamespacedName)
 		if ok {
 			state.(*clusterState).stopWatches()
-			state.(*clusterState).bypassed.setCount(0)
+			state.(*clusterState).bypassed.setCount(0) // Remove this cluster from the gauge of Pods that run without Aether.
 		}
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -218,6 +219,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	s.summarizeStatus()
 	// Set the Stalled condition for a lasting failure, or requeue for the time when it becomes one.
 	result = status.Stall(installation, result)
+	// A status that only reports progress may be postponed, so that several changes need one write.
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, s.original, installation, result)
 	return result, errors.Join(err, statusErr)
 }
@@ -267,7 +269,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		return updateStatus, err
 	}
 
-	if err := r.checkPolicyAPI(ctx, s); err != nil {
+	if err := r.checkAdmissionPolicyAPI(ctx, s); err != nil {
 		return updateStatus, err
 	}
 	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
@@ -298,6 +300,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		return updateStatus, err
 	}
 	if result.outcome != syncComplete {
+		// Nothing was applied, because of a rate limit or an obstacle such as another owner's object.
 		return s.reportIncompleteSync(result), nil
 	}
 
@@ -315,10 +318,10 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 	return updateStatus, nil
 }
 
-// checkPolicyAPI returns a NoMatch error if the workload cluster does not serve admission policies. Without
+// checkAdmissionPolicyAPI returns a NoMatch error if the workload cluster does not serve admission policies. Without
 // them, Aether's RBAC roles would allow any change to a Node, so this check must precede the first write.
 // The client caches a successful result.
-func (r *Reconciler) checkPolicyAPI(ctx context.Context, s *scope) error {
+func (r *Reconciler) checkAdmissionPolicyAPI(ctx context.Context, s *scope) error {
 	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 		_, err := live.RESTMapper().RESTMapping(prerequisites.AdmissionPolicy.GroupKind(), prerequisites.AdmissionPolicy.Version)
 		return err
@@ -331,7 +334,7 @@ func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 	inv, err := r.cachedInventory(ctx, s)
 	if apierrors.IsTimeout(err) { // The watch cache has not synced yet.
 		err = r.Clusters.Do(ctx, s.key, func(live client.Client) (err error) {
-			inv, err = readInventory(ctx, live, false)
+			inv, err = readInventory(ctx, live, false) // Obsolete kinds are not listed, because nothing is pruned.
 			return err
 		})
 	}

@@ -41,13 +41,17 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	desired = slices.Clone(rendered)
 	agents := indexOf(desired, agentsID)
 	guard := indexOf(desired, guardID)
+	// If the CNI directories have changed, the installer also removes Aether's files from the previous ones.
 	desired[agents] = aether.WithCleanupDirs(desired[agents], inv.cniDirsToClean(rendered, s.deleting))
 
 	if s.deleting {
+		// The DaemonSet now runs the uninstaller, which must reach every Node that has the CNI plugin.
 		desired[agents], err = withUninstallPlacement(desired[agents], s.snapshot)
 		if err != nil {
 			return nil, err
 		}
+		// If the image is unproven, update few Nodes at a time. If it has failed, use the image of a Ready agent.
+		// Only a Cluster that is on the current release has tried the image.
 		desired[agents], err = withSafeUninstallRollout(desired[agents], inv.agents(), s.snapshot, s.currentRelease)
 		return desired, err
 	}
@@ -58,10 +62,10 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 
 	// A new version of the agents is tested with a canary Pod. The guard's annotation names the last verified version.
 	agentsHash := sourceHash(desired[agents])
-	verifiedHash := s.verifiedAgents(inv, agentsHash)
+	verifiedHash := s.lastVerifiedHash(inv, agentsHash)
 	needsCanary := verifiedHash != agentsHash && inv.canRunCanary(agentsHash)
-	hasCanary := needsCanary && s.state.nodes.canaryHash == agentsHash // Its Nodes must be chosen for this version.
-	if hasCanary {
+	includeCanary := needsCanary && s.state.nodes.canaryHash == agentsHash // Its Nodes must be chosen for this version.
+	if includeCanary {
 		canary, err := newCanary(desired[guard], findAgents(rendered).Spec.Template.Spec.ServiceAccountName, agentsHash, s.state.nodes.canaryNodes)
 		if err != nil {
 			return nil, err
@@ -69,6 +73,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		desired = append(desired, canary)
 	}
 
+	// A new value also restarts the guard's Pods, whose readiness then shows that new Pods have a working network.
 	desired[guard], err = withAgentsAnnotation(desired[guard], verifiedHash)
 	return desired, err
 }

@@ -101,7 +101,7 @@ func (b *driftBackoff) deferCorrections(inv *inventory, desired []*unstructured.
 		case history.desiredHash != sourceHash(o): // A spec change resets the backoff.
 			delete(b.objects, id)
 		case current != nil && current.GetDeletionTimestamp().IsZero() && history.driftedDigest == appliedDigest(current) &&
-			inv.parent != nil && !inv.matches(o) && time.Now().Before(history.notBefore):
+			inv.parent != nil && !inv.canSkipApply(o) && time.Now().Before(history.notBefore):
 			inv.deferred.Insert(id)
 		}
 	}

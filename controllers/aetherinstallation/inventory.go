@@ -174,9 +174,9 @@ func (inv *inventory) recordedDigest(id string) string {
 	return inv.parent.Data[id]
 }
 
-// matches reports whether an object needs no write: it is up to date and has not drifted, or its
+// canSkipApply reports whether an object needs no write: it is up to date and has not drifted, or its
 // correction is deferred.
-func (inv *inventory) matches(desired *unstructured.Unstructured) bool {
+func (inv *inventory) canSkipApply(desired *unstructured.Unstructured) bool {
 	id := memberID(desired)
 	current := inv.members[id]
 	return inv.deferred.Has(id) || (current != nil && current.GetDeletionTimestamp().IsZero() &&
@@ -187,7 +187,7 @@ func (inv *inventory) matches(desired *unstructured.Unstructured) bool {
 func (inv *inventory) matchesAll(desired []*unstructured.Unstructured) bool {
 	parent := newParent()
 	for _, o := range desired {
-		if !inv.matches(o) {
+		if !inv.canSkipApply(o) {
 			return false
 		}
 		parent.addMember(o)

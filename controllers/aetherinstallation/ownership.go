@@ -78,7 +78,7 @@ func readAgents(ctx context.Context, live client.Reader) (installedAgents, error
 			hasAgentName := client.ObjectKeyFromObject(&ds) == gate.AetherDaemonSet
 			switch {
 			case hasAgentName && isOwnAgent(&ds):
-				found.own = &ds
+				found.own = &ds // This controller applied it, or a user installed it from this provider's kustomize base.
 			case hasAgentName || ds.Spec.Template.Labels[agent.NameLabel] == agent.Name:
 				found.foreign = &ds
 			}
@@ -147,6 +147,7 @@ func findForeignObject(ctx context.Context, live client.Reader, inv *inventory, 
 		if err != nil {
 			return nil, err
 		}
+		// An object from this controller or from this provider's kustomize base is adopted, unless Helm manages it.
 		if o != nil && !isFromManifests(o) {
 			return o, nil
 		}
@@ -194,7 +195,7 @@ func mustKeep(o client.Object, foreignAgent *appsv1.DaemonSet) bool {
 	case isWorkloadKind(kind):
 		return false // It runs this provider's Pods, even if another tool created it.
 	case belongsToChart(o):
-		return true
+		return true // Helm manages it. Earlier releases added such an object to the ApplySet if its name matched.
 	case foreignAgent == nil:
 		return false
 	default:

@@ -176,7 +176,7 @@ func (r *Renderer) render(dir string, spec v1alpha1.AetherSpec) ([]*unstructured
 var patchesPath = field.NewPath("spec", "patches")
 
 // validatePatches returns an error for the first patch that is unsafe to pass to kustomize, or whose
-// target matches no object. kustomize would silently ignore a patch that matches nothing.
+// target matches no object. kustomize would silently ignore a target that matches nothing.
 func (r *Renderer) validatePatches(patches []v1alpha1.Patch) error {
 	for i, p := range patches {
 		if err := rejectAliases(p.Patch); err != nil {
@@ -185,14 +185,14 @@ func (r *Renderer) validatePatches(patches []v1alpha1.Patch) error {
 
 		target := p.Target
 		if target == nil {
-			continue
+			continue // The patch itself names its object, and kustomize fails if that object does not exist.
 		}
 
-		installed, err := r.unpatched()
+		defaults, err := r.unpatched()
 		if err != nil {
 			return err
 		}
-		found, err := installed.Select(types.Selector{
+		found, err := defaults.Select(types.Selector{
 			ResId: resid.ResId{
 				Gvk:       resid.Gvk{Group: target.Group, Version: target.Version, Kind: target.Kind},
 				Name:      target.Name,
