@@ -191,5 +191,7 @@ func terminationMessage(container string, terminated *corev1.ContainerStateTermi
 	if err == nil && logged.Msg != "" {
 		text = logged.Msg + ": " + logged.Err
 	}
-	return fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
+
+	message := fmt.Sprintf("container %s exited with code %d, %s: %s", container, terminated.ExitCode, terminated.Reason, text)
+	return strings.TrimSuffix(message, ": ")
 }

@@ -26,6 +26,7 @@ import (
 func TestTerminationMessageShortensOnlyALogLineThatItUnderstands(t *testing.T) {
 	for line, want := range map[string]string{
 		`{"ts":1,"msg":"Failed","err":"no disk"}`: ": Failed: no disk",
+		`{"msg":"Failed"}`:                        ": Failed",
 		`{"message":"no disk"}`:                   `: {"message":"no disk"}`,
 	} {
 		NewWithT(t).Expect(terminationMessage("agent", &corev1.ContainerStateTerminated{Message: line})).To(HaveSuffix(want))
