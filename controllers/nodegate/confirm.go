@@ -39,7 +39,7 @@ var errOutdated = errors.New("the cached objects are outdated")
 // request or watch prevents the confirmation. A gate that cannot read would otherwise hold the Node forever.
 func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
-		err := w.confirm(ctx, change)
+		err := w.confirm(ctx, change)                                         // An addition, and a release in PhaseExpired, need no evidence.
 		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that only lags catches up soon.
 		cannotConfirm := err != nil && !awaitsWatch
 		change.isUnconfirmed = cannotConfirm && wasGatedForWholeDeadline(change.in)
