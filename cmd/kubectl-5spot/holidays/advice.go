@@ -145,10 +145,9 @@ func safelySkippedByOnly(events []upcomingEvent, mark string) (names []string) {
 			continue
 		}
 		otherMarks := strings.Join(slices.DeleteFunc(e.labels.marks(), holidayMarks.Has), ",")
-		switch {
-		case e.labels.isMarkedDayOff() ||
-			(otherMarks == "" && mark != appleHoliday) || // Only Apple is known to mark every day off.
-			(strings.Contains(otherMarks, "holiday") && mark == publicHoliday): // Such as "statutory holiday".
+		mayLackMark := otherMarks == "" && mark != appleHoliday                            // Only Apple is known to mark every day off.
+		isOtherHoliday := strings.Contains(otherMarks, "holiday") && mark == publicHoliday // Such as "statutory holiday".
+		if e.labels.isMarkedDayOff() || mayLackMark || isOtherHoliday {
 			return nil
 		}
 		names = append(names, e.name)
