@@ -16,7 +16,8 @@ limitations under the License.
 
 package taints
 
-// DescribeCordon explains that a Node accepts no Pods because it is cordoned.
+// DescribeCordon explains that a Node accepts no Pods because it is cordoned. Embedding programs that supply no
+// Nodes report a cordon with this text, so it must not change.
 func DescribeCordon(node string) string {
 	return "Node " + node + " is cordoned: run `kubectl uncordon " + node + "` in the workload cluster to use it"
 }

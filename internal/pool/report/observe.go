@@ -220,7 +220,7 @@ type Reader struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
-	// ReadNode is optional. Without it, a cordoned Node counts as missing.
+	// ReadNode is optional. Without it, a cordoned Node counts as missing during a start.
 	ReadNode ReadNodeFunc
 	// KnownOutage is optional.
 	KnownOutage KnownOutageFunc
@@ -312,7 +312,7 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
-// missing until they can be read. If read is nil, a cordoned Node counts as missing.
+// missing until they can be read. If read is nil, a cordoned Node counts as missing during a start.
 // Call it before [ComputeStatus], because [Observer.Observe] reads only the management cluster.
 func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.

@@ -78,7 +78,7 @@ type Reconciler struct {
 	WhyUnschedulable report.WhyUnschedulableFunc
 	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
 	ListNodes ListNodesFunc
-	// ReadNode is set in the same way. ScheduledPools with nodeTaints need it. If it is nil, a cordoned Node counts as missing.
+	// ReadNode is set in the same way. ScheduledPools with nodeTaints need it. It also tells when a cordoned Node joined.
 	ReadNode report.ReadNodeFunc
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
