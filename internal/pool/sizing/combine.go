@@ -63,11 +63,11 @@ const (
 
 // combine computes the target. Its result does not depend on the order of the schedules.
 func combine(sources []Source) (t Target) {
-	explicit := slices.ContainsFunc(sources, func(s Source) bool { return s.isValidAndEnabled() && !s.usesOwnSize() })
+	anyHasBothSizes := slices.ContainsFunc(sources, func(s Source) bool { return s.isValidAndEnabled() && !s.usesOwnSize() })
 	for _, s := range sources {
 		switch {
-		case !s.isValidAndEnabled():
-		case s.Inside == nil && explicit:
+		case !s.isValidAndEnabled(): // It specifies no size.
+		case s.Inside == nil && anyHasBothSizes:
 			t.Superseded = append(t.Superseded, s)
 		default:
 			t = t.with(s)
@@ -77,11 +77,11 @@ func combine(sources []Source) (t Target) {
 	switch {
 	case len(t.Sources) == 0:
 		return t
-	case explicit:
+	case anyHasBothSizes:
 		t.precedence = bothSizes
 	case t.Hibernates:
 		t.precedence = hibernating
-	default:
+	default: // All schedules only raise the pool's own size.
 		t.Own = true
 	}
 
@@ -112,6 +112,8 @@ func (t Target) with(s Source) Target {
 	return t
 }
 
+// largestSource returns the schedule with the largest maximum, and then the largest minimum. An inactive schedule
+// whose outside size does not apply ranks last.
 func (t Target) largestSource() Source {
 	weight := func(s Source) Size {
 		hasNoOutsideSize := t.Own || s.OnlyRaises

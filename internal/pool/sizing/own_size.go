@@ -30,8 +30,8 @@ func (s State) ownSize() State {
 	own := State{Replicas: s.Replicas, Bounds: s.ownBounds()}
 	saved := s.Saved.Replicas
 	switch {
-	case !s.Saved.hasReplicas():
-	case s.seen.RaisedTo > *saved:
+	case !s.Saved.hasReplicas(): // The current replicas are the pool's own.
+	case s.seen.RaisedTo > *saved: // A schedule has raised the current replicas.
 		own.Replicas = *saved
 	default:
 		own.Replicas = max(s.Replicas, *saved)
@@ -50,14 +50,14 @@ func (s State) ownBounds() Bounds {
 	}
 
 	written := s.Applied.Size
-	known := s.Applied.Mode == Sized || s.GracePeriod != nil
+	isWriteKnown := s.Applied.Mode == Sized || s.GracePeriod != nil
 	if s.GracePeriod != nil {
 		written = Largest(written, Exactly(s.GracePeriod.Replicas))
 	}
 
 	current, valid := s.Bounds.Size()
 	wasRaised := valid && !written.Covers(current)
-	if !known || !wasRaised {
+	if !isWriteKnown || !wasRaised {
 		return *s.Saved.Bounds
 	}
 
@@ -65,7 +65,7 @@ func (s State) ownBounds() Bounds {
 	if !valid {
 		return s.Bounds
 	}
-	if current.Min <= written.Min {
+	if current.Min <= written.Min { // The user has raised only the maximum.
 		current.Min = 0
 	}
 	return boundsFor(Largest(saved, current))
@@ -95,7 +95,7 @@ func (s State) InvalidSavedSize() string {
 func (g Goal) saveOwnSize(s State) State {
 	emptiedBySchedule := s.Applied.Mode == Sized && s.Replicas == 0 && !g.Target.Hibernates
 	switch {
-	case s.Saved.Replicas == invalidReplicas:
+	case s.Saved.Replicas == invalidReplicas: // The invalid value stays for the user to correct.
 	case g.Target.Own || s.Applied.Mode == Pinned:
 		s.Saved.Replicas = new(g.Own.Replicas)
 	case s.Saved.Replicas == nil && !emptiedBySchedule:

@@ -106,15 +106,21 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	sp := objects.ScheduledPool
 	versions := versionsOf(objects)
 	s := Source{
-		Name: sp.Name, plan: plan, Paused: annotations.HasPaused(sp), Revision: revisionOf(versions), versions: versions,
-		Policy: shutdown.ForPool(sp.Spec), Notices: shutdown.ParseNotices(sp.Spec.ShutdownNotice),
-		OnlyRaises: sp.Spec.Outside == v1alpha1.PoolSize{}, LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
+		Name:           sp.Name,
+		Paused:         annotations.HasPaused(sp),
+		frozen:         pause.Freezes(nil, sp),
+		pauseCause:     pause.Cause(nil, "ScheduledPool", sp),
+		OnlyRaises:     sp.Spec.Outside == v1alpha1.PoolSize{},
+		TakeOver:       sp.Spec.TakeOver,
+		Policy:         shutdown.ForPool(sp.Spec),
+		Notices:        shutdown.ParseNotices(sp.Spec.ShutdownNotice),
+		Revision:       revisionOf(versions),
+		versions:       versions,
+		created:        sp.CreationTimestamp.Time,
+		LearnsLeadTime: sp.Spec.StartEarly == v1alpha1.StartEarlyAuto && len(sp.Status.LastStarts) == 0,
+		plan:           plan,
 	}
 
-	s.frozen = pause.Freezes(nil, sp)
-	s.pauseCause = pause.Cause(nil, "ScheduledPool", sp)
-	s.TakeOver = sp.Spec.TakeOver
-	s.created = sp.CreationTimestamp.Time
 	if sp.Spec.Inside != nil {
 		s.Inside = ptr.To(SizeOf(*sp.Spec.Inside))
 	}
@@ -130,7 +136,8 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		}
 	}
 
-	if s = s.at(now); len(errs) > 0 && !s.IsDisabled() {
+	s = s.at(now)
+	if len(errs) > 0 && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %v", s, errs.ToAggregate())
 	}
 	return s
@@ -138,7 +145,8 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 
 // at evaluates the schedule for another time.
 func (s Source) at(t time.Time) Source {
-	if s.State = s.plan.At(t); s.State.Wants == schedule.Keep && !s.IsDisabled() {
+	s.State = s.plan.At(t)
+	if s.State.Wants == schedule.Keep && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %s", s, s.State.Message)
 	}
 	if s.regular != nil {
@@ -153,8 +161,10 @@ func (s Source) at(t time.Time) Source {
 func SourceOfVariable(spec *variables.PoolSchedule, root *field.Path, now time.Time) Source {
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
 	s := Source{State: plan.At(now), plan: plan, Revision: codec.Hash(codec.Encode(spec))}
-	switch errs = slices.Concat(errs, spec.Validate(root)); {
-	case s.IsDisabled():
+	errs = slices.Concat(errs, spec.Validate(root))
+
+	switch {
+	case s.IsDisabled(): // It needs no valid sizes.
 	case len(errs) > 0:
 		s.Problem = errs.ToAggregate().Error()
 	default:
