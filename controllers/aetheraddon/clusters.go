@@ -287,5 +287,6 @@ func (all claims) conflictMessage(cluster *clusterv1.Cluster, owner string) stri
 	if ownerSelects {
 		return fmt.Sprintf("Cluster %s is already managed by AetherAddon %s; change one of the two clusterSelectors", cluster.Name, owner)
 	}
-	return fmt.Sprintf("Cluster %s is still managed by AetherAddon %s, which cannot release it while paused or while its clusterSelector is invalid", cluster.Name, owner)
+	return fmt.Sprintf("Cluster %s is still managed by AetherAddon %s, which is paused, is being moved, "+
+		"has an invalid clusterSelector or does not match this manager's watch filter", cluster.Name, owner)
 }

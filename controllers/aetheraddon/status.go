@@ -249,7 +249,8 @@ func (f *fleet) describeLeaving() []string {
 func (f *fleet) pendingRemovalNote() string {
 	waiting := 0
 	for _, m := range f.leaving {
-		if m.state == stateAwaitingRemoval {
+		isQueued := m.state == stateAwaitingRemoval || m.state == stateSuperseded
+		if isQueued && !m.isRemoving() {
 			waiting++
 		}
 	}

@@ -45,3 +45,16 @@ func TestSetStatusQuotesALongFailureInFull(t *testing.T) {
 			ContainSubstring(failure), ContainSubstring("cluster-4"), HaveSuffix("and 2 more")), conditionType)
 	}
 }
+
+func TestPendingRemovalNoteCountsAClusterThatNeverBecameReady(t *testing.T) {
+	f := &fleet{addon: &v1alpha1.AetherAddon{}}
+	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Generation: 1}}
+	f.leaving = []*member{newLeavingMember(&clusterv1.Cluster{}, installation, f.addon)}
+	NewWithT(t).Expect(f.pendingRemovalNote()).To(ContainSubstring("removal from 1 Cluster(s) is delayed"))
+}
+
+func TestConflictMessageNamesTheWatchFilter(t *testing.T) {
+	r := &Reconciler{WatchFilterValue: "ours"}
+	all := r.buildClaims([]v1alpha1.AetherAddon{{ObjectMeta: metav1.ObjectMeta{Name: "theirs"}}})
+	NewWithT(t).Expect(all.conflictMessage(&clusterv1.Cluster{}, "theirs")).To(ContainSubstring("watch filter"))
+}
