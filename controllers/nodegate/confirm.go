@@ -75,9 +75,28 @@ func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
 		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
 	case c.hasFailingWatch:
 		return errOutdated // This release can also depend on cached objects that are not read again, such as Pods.
+	case c.decision.Phase == gate.PhaseNotTolerated:
+		return w.withClient(ctx, func(live client.Client) error { return confirmNotTolerated(ctx, live, c) })
 	default:
 		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
 	}
+}
+
+// confirmNotTolerated returns errOutdated if a DaemonSet has been edited or deleted since it was cached. It checks
+// the whole cluster, because the blocked DaemonSet can belong to another gate or to Aether.
+func confirmNotTolerated(ctx context.Context, live client.Reader, c taintChange) error {
+	list := &appsv1.DaemonSetList{}
+	if err := live.List(ctx, list); err != nil {
+		return fmt.Errorf("reading the DaemonSets: %w", err)
+	}
+
+	for _, cached := range c.in.ClusterDaemonSets {
+		isCurrent := func(ds appsv1.DaemonSet) bool { return ds.UID == cached.UID && ds.Generation == cached.Generation }
+		if !slices.ContainsFunc(list.Items, isCurrent) {
+			return errOutdated
+		}
+	}
+	return nil
 }
 
 // confirmDaemonSets returns errOutdated if one of the gate's DaemonSets has been created or edited since it was cached.

@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
@@ -129,4 +130,23 @@ func TestGateKeepsALongGatedNodeGatedIfItsPodIsKnownToHaveFailedAgain(t *testing
 	s.podWatchIsMute = true
 	s.setPods(broken, "False")
 	s.Expect(s.gatedAfter(time.Second)).To(ConsistOf(broken))
+}
+
+func TestGateDoesNotYieldToADaemonSetThatOnlyAMuteWatchShows(t *testing.T) {
+	for name, change := range map[string]func(*scenario){
+		"it was edited":  func(s *scenario) { s.liveDaemonSets[1].Generation++ },
+		"it was deleted": func(s *scenario) { s.liveDaemonSets = s.liveDaemonSets[:1] },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScenario(t, func(p *corev1.PodSpec) { p.Tolerations[0].Key = string(scenarioKey) })
+			aether := gatetest.NewDaemonSet()
+			aether.Namespace = gate.AetherDaemonSet.Namespace
+			s.CreateDaemonSet(aether)
+			change(s)
+			nodes := s.join(1, withTaint(scenarioKey))
+			s.Expect(s.gatedAfter(time.Minute)).To(ConsistOf(nodes))
+			s.liveDaemonSets = []appsv1.DaemonSet{*s.agent, *aether}
+			s.Expect(s.gatedAfter(time.Second)).To(BeEmpty())
+		})
+	}
 }

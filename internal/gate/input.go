@@ -59,7 +59,7 @@ type Input struct {
 	PeerReady bool
 	// PeersUnknown is true until all Nodes have been evaluated once.
 	PeersUnknown bool
-	// ClusterDaemonSets holds all DaemonSets of the cluster. Only messages use them.
+	// ClusterDaemonSets holds all DaemonSets of the cluster. They do not affect [Decide].
 	ClusterDaemonSets []*appsv1.DaemonSet
 	// Requirements names all DaemonSets and Node conditions of the gate.
 	Requirements Names
