@@ -57,16 +57,16 @@ func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (b
 }
 
 // readAetherAgent reads Aether's DaemonSet and the Pods of its namespace on a Node. It returns nil if Aether is not
-// installed, or if either read is forbidden. A kubeconfig that may not read the DaemonSet cannot have installed it.
+// installed. A kubeconfig that may not read the DaemonSet cannot have installed it.
 func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
 	agent := &aetherAgent{}
 	err := live.Get(ctx, gate.AetherDaemonSet, &agent.daemonSet)
-	if err == nil {
-		err = live.List(ctx, &agent.pods, client.InNamespace(agent.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
-	}
-
 	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
 		return nil, nil
+	}
+
+	if err == nil {
+		err = live.List(ctx, &agent.pods, client.InNamespace(agent.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
 	}
 	if err != nil {
 		return nil, fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)

@@ -87,6 +87,28 @@ func TestKeepAddsAethersTaintWhenTheHoldEnds(t *testing.T) {
 	}
 }
 
+func TestKeepHoldsANodeIfAethersPodsMayNotBeListed(t *testing.T) {
+	g, d, node := NewWithT(t), newDeclaration(), readyNode("a", "host://1")
+	addPendingTaint(node)
+	ds := gatetest.NewDaemonSet()
+	ds.Namespace = gate.AetherDaemonSet.Namespace
+	remote := fake.NewClientBuilder().WithObjects(node, ds).WithInterceptorFuncs(interceptor.Funcs{
+		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			_, listsPods := list.(*corev1.PodList)
+			if listsPods {
+				return apierrors.NewForbidden(corev1.Resource("pods"), "", nil)
+			}
+			return c.List(ctx, list, options...)
+		},
+	}).Build()
+
+	_, err := newKeeper(remote, d).Keep(t.Context(), reconcile.Request{}, d)
+	g.Expect(err).To(Satisfy(apierrors.IsForbidden))
+	g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+	g.Expect(node).To(Satisfy(taints.IsHeld))
+	g.Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring("pods is forbidden"))
+}
+
 func TestKeepReportsWhyANodeIsHeld(t *testing.T) {
 	for cause, setup := range map[string]func(*Declaration, *corev1.Node){
 		"Node a is not Ready": func(_ *Declaration, node *corev1.Node) { node.Status.Conditions = nil },
