@@ -147,3 +147,19 @@ func TestDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T) {
 		})
 	}
 }
+
+func TestLossOfDeletionAdvisesALongerTimeoutOnlyAfterAWait(t *testing.T) {
+	g := NewWithT(t)
+	restored := func(o *state.Snapshot) {
+		o.Machine.Spec.ProviderID = "host://1"
+		o.Machine.Status.NodeRef.Name = ""
+	}
+
+	waited := NewSnapshot(schedule.Off, Running, GracePeriodExpired, ShutdownRecorded, restored, After(5*time.Minute))
+	waited.Now = waited.RealNow
+	g.Expect(LossOfDeletion(waited, nil).Failure.Message).To(HaveSuffix("increase spec.nodeDrainTimeout"))
+
+	unhealthy := NewSnapshot(schedule.Off, Unhealthy, ShutdownRecorded, restored)
+	g.Expect(forRunning(unhealthy, Attempts{}).Action).To(Equal(DeleteMachine))
+	g.Expect(LossOfDeletion(unhealthy, nil).Failure.Message).To(HaveSuffix("without a drain"))
+}

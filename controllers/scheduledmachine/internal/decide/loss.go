@@ -43,8 +43,13 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
 	// Cluster API has still not found the Node, so it cannot drain it. The manager does not drain it either.
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
-		return shutdown.NewLoss(s.RealNow, "Cluster API did not find the Node of Machine "+s.Machine.Name+
-			" in time, so its host may be deleted without a drain. To wait longer, increase spec.nodeDrainTimeout", v1alpha1.DrainTimedOutReason)
+		message := "Cluster API did not find the Node of Machine " + s.Machine.Name + " in time, so its host may be deleted without a drain"
+		// An idle or unhealthy Machine is deleted during its grace period, without a wait for the lookup.
+		hasWaited := state.IsDeleting(s.ScheduledMachine) || !s.Now.Before(s.GracePeriodEnd())
+		if hasWaited {
+			message += ". To wait longer, increase spec.nodeDrainTimeout"
+		}
+		return shutdown.NewLoss(s.RealNow, message, v1alpha1.DrainTimedOutReason)
 	}
 	return shutdown.Loss{}
 }
