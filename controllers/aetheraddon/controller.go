@@ -124,7 +124,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	writeErr := r.applyChanges(ctx, f)
 	f.setStatus(writeErr)
 	result := ctrl.Result{RequeueAfter: requeue.After(time.Now(), f.handoverDeadline)}
-	result = status.Stall(addon, result)
+	result = status.SetStalled(addon, result)
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, r.progress, ownedStatus, original, addon, result)
 	return result, errors.Join(writeErr, statusErr)
 }

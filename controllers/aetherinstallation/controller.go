@@ -218,7 +218,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	s.summarizeStatus()
 	// Set the Stalled condition for a lasting failure, or requeue for the time when it becomes one.
-	result = status.Stall(installation, result)
+	result = status.SetStalled(installation, result)
 	// A status that only reports progress may be postponed, so that several changes need one write.
 	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, s.original, installation, result)
 	return result, errors.Join(err, statusErr)

@@ -141,7 +141,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		after.Status.ObservedGeneration = b.Generation
 		conditions.Set(after, ready)
 		reportMiss(b, after, evaluator.Now)
-		result = status.Stall(after, util.LowestNonZeroResult(result, status.RequeueForVerdict(after)))
+		result = status.SetStalled(after, util.LowestNonZeroResult(result, status.RequeueForVerdict(after)))
 		status.Publish(after, time.Now())
 		switch {
 		case !status.Differs(b, after):

@@ -124,7 +124,7 @@ func (r *Reconciler) updateStatus(ctx context.Context, g selection, clusters []c
 		return ctrl.Result{RequeueAfter: settleInterval}, nil
 	}
 
-	result := status.Stall(updated, ctrl.Result{RequeueAfter: statusInterval})
+	result := status.SetStalled(updated, ctrl.Result{RequeueAfter: statusInterval})
 	last.exportMetrics(updated, reports)
 	if err := status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus(reports), g.NodeGate, updated); err != nil {
 		return ctrl.Result{}, err

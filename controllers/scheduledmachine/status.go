@@ -71,7 +71,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 	// A status that only shows progress is held back, so that it is written together with the next change.
 	// quiet extends that delay during the first minutes of a scheduled start or deletion.
 	quiet := report.QuietTime(in, updated)
-	delay := r.progress.Hold(s.ScheduledMachine, updated, s.RealNow, quiet)
+	delay := r.progress.DelayAfterQuiet(s.ScheduledMachine, updated, s.RealNow, quiet)
 	if delay > 0 && !findings.Explanation.IsError {
 		err := result.Err
 		if quiet > 0 {
@@ -84,7 +84,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 
 	r.progress.Forget(client.ObjectKeyFromObject(updated))
 	// The stored status names no step of a start while later steps are held back, because it would soon be outdated.
-	computed = report.WithoutStep(in, computed)
+	computed = report.WithoutWithheldSteps(in, computed)
 	updated = computed.ScheduledMachine
 
 	isDrainBlocked := result.Drain != nil && result.Drain.Obstacle != ""

@@ -126,7 +126,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	coverageChanges := setCoverage(s, now)
-	result := status.Stall(s, util.LowestNonZeroResult(requeueAt(s.Status.NextTransitionTime.Time, now), requeueAt(coverageChanges, now)))
+	result := status.SetStalled(s, util.LowestNonZeroResult(requeueAt(s.Status.NextTransitionTime.Time, now), requeueAt(coverageChanges, now)))
 	err = status.Write(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, ownedStatus, before, s)
 	if objects.Override != nil {
 		// Keep an expired override for the longest possible grace period. Machines that it stopped or kept running

@@ -50,7 +50,7 @@ type Progress struct {
 	QuotesProvider bool
 	// ProviderFails is true if [Progress.Explain] has found that the provider reports an error about a start.
 	ProviderFails bool
-	// NewestReady is the result of [NewestReady].
+	// NewestReady is the result of [CreationOfNewestReady].
 	NewestReady time.Time
 	// RollingOut is the result of [Pool.IsRollingOut].
 	RollingOut bool
@@ -134,7 +134,7 @@ func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, erro
 func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []clusterv1.Machine) (Progress, error) {
 	removed, deletionTimeout := p.removedMachines(machines)
 	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}
-	progress.NewestReady = NewestReady(machines)
+	progress.NewestReady = CreationOfNewestReady(machines)
 	progress.RollingOut = p.IsRollingOut(machines)
 	if progress.RollingOut {
 		progress.RolloutWait = describeRolloutWait(machines)

@@ -50,7 +50,7 @@ func TestPausedKeepsObservedGenerationCurrent(t *testing.T) {
 			if row.ready != "" {
 				sm.Status.ObservedGeneration = 1
 				conditions.Set(sm, metav1.Condition{Type: v1alpha1.ReadyCondition, Status: row.ready, Reason: v1alpha1.InvalidSpecReason})
-				Stall(sm, ctrl.Result{})
+				SetStalled(sm, ctrl.Result{})
 			}
 			g.Expect(c.Status().Update(t.Context(), sm)).To(Succeed())
 			sm.Generation, sm.Annotations = 2, map[string]string{clusterv1.PausedAnnotation: ""}

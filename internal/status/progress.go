@@ -98,8 +98,8 @@ func (c *Combiner) postpone(key client.ObjectKey, now time.Time, limit time.Dura
 	return p.due.Sub(now)
 }
 
-// Hold is like [Combiner.Delay], but keeps progress back for a quiet time. The usual delay begins after that time.
-func (c *Combiner) Hold(before, updated Object, now time.Time, quiet time.Duration) time.Duration {
+// DelayAfterQuiet is like [Combiner.Delay], but keeps progress back for a quiet time. The usual delay begins after that time.
+func (c *Combiner) DelayAfterQuiet(before, updated Object, now time.Time, quiet time.Duration) time.Duration {
 	delay := c.Delay(before, updated, now)
 	if quiet <= 0 || delay == 0 || longestDelay(before, updated) != progressDelay {
 		return delay

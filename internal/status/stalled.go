@@ -29,13 +29,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
-// Stall sets the Stalled condition, which reports whether the object needs user action. It
+// SetStalled sets the Stalled condition, which reports whether the object needs user action. It
 // returns the given result, with an earlier requeue if Stalled will become True after a delay.
 //
 // Tools that use kstatus, such as Flux and Helm, treat only Stalled as a failure. They treat any other
 // object that is not Ready as in progress:
 // https://github.com/kubernetes-sigs/cli-utils/blob/v0.37.2/pkg/kstatus/status/generic.go#L48-L69
-func Stall(o Object, result ctrl.Result) ctrl.Result {
+func SetStalled(o Object, result ctrl.Result) ctrl.Result {
 	cause := causeOfStall(o)
 	before := conditions.Get(o, v1alpha1.StalledCondition)
 	if before != nil && before.ObservedGeneration != o.GetGeneration() {

@@ -77,7 +77,7 @@ func stalled(reason string, generation int64) (texts string) {
 	for _, t := range []string{v1alpha1.ReadyCondition, v1alpha1.StalledCondition} {
 		conditions.Set(sm, metav1.Condition{Type: t, Status: metav1.ConditionFalse, Reason: reason, Message: "why", LastTransitionTime: long})
 	}
-	status.Stall(sm, ctrl.Result{})
+	status.SetStalled(sm, ctrl.Result{})
 	for _, c := range sm.Status.Conditions {
 		texts += condition(c.Type, string(c.Status), c.Reason, int(c.ObservedGeneration))
 	}

@@ -43,8 +43,8 @@ type Claims struct {
 	Owners   Owners
 	// TakenOver is true if the admission policy keeps tools and the topology from undoing the scheduled size.
 	TakenOver bool
-	// PolicyMissing is true if a schedule sets takeOver, but the admission policy has no effect on the pool.
-	PolicyMissing bool
+	// TakeOverPolicyMissing is true if a schedule sets takeOver, but the admission policy has no effect on the pool.
+	TakeOverPolicyMissing bool
 }
 
 // Pin describes another controller that would revert a change to a pool's replicas or bounds.

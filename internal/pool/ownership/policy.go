@@ -83,7 +83,7 @@ func dryRun(ctx context.Context, c client.Writer, p pool.Pool, patch []byte) (cl
 
 // howToTakeOver returns the step that the user must still take to have the pool taken over.
 func (c Claims) howToTakeOver() string {
-	if c.PolicyMissing {
+	if c.TakeOverPolicyMissing {
 		return fmt.Sprintf("apply the release file %s, because takeOver needs the admission policy %s, which is missing or has no effect",
 			PolicyFile, PolicyName)
 	}

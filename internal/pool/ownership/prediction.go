@@ -48,7 +48,7 @@ func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision)
 // PredictConflictWithoutPolicy is like [PredictConflict] for a pool on which the admission policy has no effect.
 func PredictConflictWithoutPolicy(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Conflict {
 	claims := claimsOf(p, cluster, d)
-	claims.PolicyMissing = d.TakesOver()
+	claims.TakeOverPolicyMissing = d.TakesOver()
 	return claims.conflict()
 }
 

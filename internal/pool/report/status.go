@@ -80,7 +80,7 @@ func ComputeStatus(seen Observation, now time.Time) ctrl.Result {
 		conditions.Delete(sp, v1alpha1.StalledCondition)
 		return result
 	}
-	return status.Stall(sp, result)
+	return status.SetStalled(sp, result)
 }
 
 // nextChange returns the next transition, deadline, start of a window after an early start, or end of an override.

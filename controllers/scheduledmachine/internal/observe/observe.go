@@ -191,7 +191,7 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	}
 
 	s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
-	if s.ReadErr == nil && o.subject(s).WaitsForControlPlane() { // spec.versionSkewPolicy is Wait.
+	if s.ReadErr == nil && o.subject(s).HasSkewPolicyWait() {
 		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
 	}
 	return s

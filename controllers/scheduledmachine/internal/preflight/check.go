@@ -239,7 +239,7 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	}
 
 	switch {
-	case isSkewed && s.WaitsForControlPlane():
+	case isSkewed && s.HasSkewPolicyWait():
 		findings = append(findings, p)
 	case p != nil:
 		findings = append(findings, warning{p})

@@ -38,8 +38,8 @@ func (s Subject) FollowsControlPlane() bool {
 	return s.spec().Version == "" && providers.DefaultsToControlPlaneVersion(s.Sources.Bootstrap)
 }
 
-// WaitsForControlPlane reports whether a version problem prevents the creation of a Machine.
-func (s Subject) WaitsForControlPlane() bool {
+// HasSkewPolicyWait reports whether a version problem prevents the creation of a Machine.
+func (s Subject) HasSkewPolicyWait() bool {
 	return s.ScheduledMachine.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait
 }
 
@@ -83,7 +83,7 @@ func (r *Checker) VersionProblem(ctx context.Context, s Subject) (*status.Proble
 // the preflight checks of a MachineSet, except that the patch version is allowed to differ.
 func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneState) *status.Problem {
 	effect := "A new Machine is still created but may fail to join. To wait instead, set spec.versionSkewPolicy to Wait"
-	if s.WaitsForControlPlane() {
+	if s.HasSkewPolicyWait() {
 		effect = "No Machine is created in the meantime, because spec.versionSkewPolicy is Wait"
 	}
 
@@ -105,7 +105,7 @@ func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneSt
 	case controlPlane.isUpgrading():
 		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being upgraded from %s to %s. %s",
 			s.Cluster.Name, controlPlane.version, controlPlane.target, effect))
-	case controlPlane.provisioning && s.WaitsForControlPlane(): // This is normal in a new Cluster, so it needs no warning.
+	case controlPlane.provisioning && s.HasSkewPolicyWait(): // This is normal in a new Cluster, so it needs no warning.
 		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being provisioned. %s", s.Cluster.Name, effect))
 	}
 	return nil

@@ -46,9 +46,9 @@ func QuietTime(in Input, updated *v1alpha1.ScheduledMachine) time.Duration {
 	return left
 }
 
-// WithoutStep returns the report to store. While the steps of a start are withheld, it names none of them, because the
+// WithoutWithheldSteps returns the report to store. While the steps of a start are withheld, it names none of them, because the
 // stored step would soon be outdated.
-func WithoutStep(in Input, computed Report) Report {
+func WithoutWithheldSteps(in Input, computed Report) Report {
 	left := in.QuietTimeLeft()
 	isStarting := conditions.GetReason(computed.ScheduledMachine, v1alpha1.ReadyCondition) == v1alpha1.MachineStartingReason
 	hasProblem := in.Host.Obstacle != nil || in.Findings.Explanation.IsError

@@ -105,7 +105,7 @@ func TestWithoutStepStoresANeutralMessageOnlyWhileStepsAreWithheld(t *testing.T)
 			in := Input{Snapshot: NewSnapshot(schedule.On, joining)}
 			row.change(&in)
 			computed := Compute(in)
-			stored := WithoutStep(in, computed)
+			stored := WithoutWithheldSteps(in, computed)
 			g.Expect(conditions.GetMessage(stored.ScheduledMachine, v1alpha1.MachineReadyCondition)).To(Equal(row.want))
 			g.Expect(conditions.GetMessage(stored.ScheduledMachine, v1alpha1.ReadyCondition)).To(HaveSuffix(row.want))
 			if row.want == neutral {

@@ -46,7 +46,7 @@ type Input struct {
 	// RemovalFailure is a failure that was found when a Machine was removed, such as a drain timeout. It is usually nil.
 	RemovalFailure *v1alpha1.FailedWindow
 
-	// stepWithheldUntil is zero, except in [WithoutStep].
+	// stepWithheldUntil is zero, except in [WithoutWithheldSteps].
 	stepWithheldUntil time.Time
 }
 
@@ -118,8 +118,8 @@ func (b *builder) computeStatus() {
 	ready := b.readyCondition()
 	status.Set(b.updated, ready)
 	st.LastStarts = lastStarts(b.Snapshot, ready, st.NodeUsableTime)
-	// Stall sets the Stalled condition, and returns the delay after which it becomes True.
-	b.scheduleRefresh(b.Now.Add(status.Stall(b.updated, reconcile.Result{}).RequeueAfter))
+	// SetStalled returns the delay after which the condition becomes True.
+	b.scheduleRefresh(b.Now.Add(status.SetStalled(b.updated, reconcile.Result{}).RequeueAfter))
 }
 
 func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {

@@ -65,9 +65,9 @@ func (l *lastProbe) record(applies bool, now time.Time) {
 	l.at = now
 }
 
-// isPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
+// isTakeOverPolicyMissing reports whether the policy has no effect on a pool that needs it. Pools share a recent result, but only
 // if it leaves them as they are, because a binding may cover only some of them. A failed check also leaves them as they are.
-func (r *Reconciler) isPolicyMissing(ctx context.Context, o *decide.Observed) bool {
+func (r *Reconciler) isTakeOverPolicyMissing(ctx context.Context, o *decide.Observed) bool {
 	if !o.DependsOnPolicy() {
 		return false
 	}

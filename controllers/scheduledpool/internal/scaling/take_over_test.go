@@ -49,29 +49,29 @@ func TestPolicyChecksShareOnlyResultsThatChangeNothing(t *testing.T) {
 	}).Build()}
 
 	answer = ownership.PolicyAnswer
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
 	answer = ownership.PolicyProbe
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
 	g.Expect(probes).To(Equal(1))
 	g.Expect(r.confirmPolicy(t.Context(), f.Observe(), decide.Next(f.Observe(), f.Now))).To(MatchError(errStale), "before a scale-down")
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeTrue())
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeTrue())
 
 	now.SetTime(Noon.Add(time.Minute))
 	failure = errors.New("the webhook is down")
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeFalse(), "an outage must not wake the pools")
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeFalse(), "an outage must not wake the pools")
 	g.Expect(r.confirmPolicy(t.Context(), f.Observe(), decide.Next(f.Observe(), f.Now))).To(MatchError(failure))
 
 	f.MD.ManagedFields = nil
-	f.PolicyMissing = true
+	f.TakeOverPolicyMissing = true
 	f.Settle()
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeTrue(), "an outage must not affect a pool that sleeps without the policy")
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeTrue(), "an outage must not affect a pool that sleeps without the policy")
 	failure = nil
 	probes = 0
 	for range 3 {
-		g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeTrue())
+		g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeTrue())
 	}
 	g.Expect(probes).To(Equal(1), "pools without the policy share a result too")
 	now.SetTime(Noon.Add(2 * time.Minute))
 	answer = ownership.PolicyAnswer
-	g.Expect(r.isPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
+	g.Expect(r.isTakeOverPolicyMissing(t.Context(), f.Observe())).To(BeFalse())
 }

@@ -70,7 +70,7 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 func (o *Observed) hasEnded(c *metav1.Condition) bool {
 	startsWithoutMachines := o.Pool.IsMachinePool() && len(o.Machines) == 0 && o.Pool.ReadyReplicas() < o.Pool.Replicas()
 	canFail := o.IsScheduled() || o.Scheduled.HasBegunToStop()
-	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.NewestReady(o.Machines))
+	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.CreationOfNewestReady(o.Machines))
 }
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.

@@ -46,8 +46,8 @@ type Observed struct {
 	Topology  *ownership.TopologyEntry
 	Owners    ownership.Owners
 
-	// PolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
-	PolicyMissing bool
+	// TakeOverPolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
+	TakeOverPolicyMissing bool
 	// Rejection is the error with which the API server would reject the pool's own size. Only the conditions depend on it.
 	Rejection string
 }
@@ -70,7 +70,7 @@ func Observe(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machi
 func (o *Observed) Claims() ownership.Claims {
 	return ownership.Claims{
 		Cluster: o.Cluster, Pool: o.Pool, Target: o.Target, Topology: o.Topology, Owners: o.Owners,
-		TakenOver: o.isTakenOver(), PolicyMissing: o.PolicyMissing,
+		TakenOver: o.isTakenOver(), TakeOverPolicyMissing: o.TakeOverPolicyMissing,
 	}
 }
 
@@ -124,7 +124,7 @@ func (o *Observed) wantsTakeOver() bool {
 	return o.Scheduled.TakesOver() || (o.Current.TakenOver && undecided)
 }
 
-func (o *Observed) isTakenOver() bool { return o.wantsTakeOver() && !o.PolicyMissing }
+func (o *Observed) isTakenOver() bool { return o.wantsTakeOver() && !o.TakeOverPolicyMissing }
 
 // DependsOnPolicy reports whether the decision differs with and without the policy.
 func (o *Observed) DependsOnPolicy() bool {

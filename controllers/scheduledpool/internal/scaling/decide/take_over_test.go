@@ -72,7 +72,7 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 	}{
 		"the field is removed": {func(f *Fixture) { f.Sources[0].TakeOver = false }, "set takeOver: true.*remove spec.replicas.*Helm needs --force-conflicts"},
 		"the policy is deleted": {
-			func(f *Fixture) { f.PolicyMissing = true },
+			func(f *Fixture) { f.TakeOverPolicyMissing = true },
 			"helm applies the size of the pool: apply the release file take-over-policy.yaml.*Alternatively, .*remove spec.replicas.*--force-conflicts",
 		},
 		"the schedule is deleted": {end: func(f *Fixture) { f.Sources = nil }},
@@ -95,7 +95,7 @@ func TestDecideReturnsAPoolToItsOwnSizeWhenTakeOverEnds(t *testing.T) {
 func TestDecideLeavesAPoolToItsToolAfterHandingItBackWithoutThePolicy(t *testing.T) {
 	g, f := NewWithT(t), TakenOver(nil)
 	f.Settle()
-	f.PolicyMissing = true
+	f.TakeOverPolicyMissing = true
 	f.Step()
 	f.MD.ManagedFields = nil // The API server transfers ownership of a changed field to the field manager that changed it.
 	f.Own("helm", OtherField)
@@ -110,7 +110,7 @@ func TestDecideLeavesAPoolToItsToolAfterHandingItBackWithoutThePolicy(t *testing
 func TestDecideKeepsAPoolWithoutAnotherOwnerAsleepWhenTakeOverEnds(t *testing.T) {
 	for name, end := range map[string]func(*Fixture){
 		"the field is removed":  func(f *Fixture) { f.Sources[0].TakeOver = false },
-		"the policy is deleted": func(f *Fixture) { f.PolicyMissing = true },
+		"the policy is deleted": func(f *Fixture) { f.TakeOverPolicyMissing = true },
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), TakenOver(nil)
@@ -138,7 +138,7 @@ func TestDecideSchedulesAPoolThatNoToolPinsWithoutThePolicy(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), NewFixture(3, Closed(nil, sizing.Exactly(0)))
 			f.Sources[0].TakeOver = true
-			f.PolicyMissing = true
+			f.TakeOverPolicyMissing = true
 			prepare(f)
 			g.Expect(f.Settle()).To(Equal("0"))
 			g.Expect(f.Step().Condition).To(And(HaveField("Reason", "OutOfWindow"), HaveField("Message", Not(ContainSubstring("policy")))))
@@ -151,7 +151,7 @@ func TestDecideSchedulesAPoolThatNoToolPinsWithoutThePolicy(t *testing.T) {
 
 func TestDecideNamesTheMissingPolicyIfAToolOverwritesTheSize(t *testing.T) {
 	g, f := NewWithT(t), TakenOver(nil)
-	f.PolicyMissing = true
+	f.TakeOverPolicyMissing = true
 	f.MD.Annotations[v1alpha1.ReplicasOwnerAnnotation] = v1alpha1.ReplicasOwnerSchedule
 	g.Expect(f.Settle()).To(Equal("0"))
 	*f.MD.Spec.Replicas = 3
