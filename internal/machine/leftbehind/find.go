@@ -78,15 +78,15 @@ func (n Node) IsLeftBehind() bool {
 // IsStopped reports whether the kubelet of the Node has stopped or has never reported. It is false for the untainted
 // Node that Cluster API had linked to a ScheduledMachine's Machine, because the nodetaints controller deletes that Node.
 func (n Node) IsStopped() bool {
-	if n.isDead {
+	if n.isDead { // Ready is Unknown, and the Node belongs to a pool or was never linked to a Machine.
 		return true
 	}
-	if n.isRunning {
+	if n.isRunning { // Ready is True, or is False on a Node that has no Machine's annotation yet.
 		return false
 	}
 
-	// Any other Node that is not running counts only if Cluster API never linked it to a Machine,
-	// or if it was tainted as left behind.
+	// The remaining Nodes have no Ready condition, or were linked to a Machine and are not Ready.
+	// The closing taint shows that such a Node was found to be left behind earlier.
 	wasNeverAdopted := n.ProviderID == "" && n.annotatedMachine == ""
 	return wasNeverAdopted || n.hasClosingTaint
 }
@@ -124,7 +124,7 @@ func RecheckAfter(found []Node) time.Duration {
 
 // Find returns the suspects that no Machine refers to or that need to be reopened, sorted by name. c reads the management cluster.
 // A suspect is a Node that may have outlived its Machine. It needs to be reopened if it was tainted for that reason,
-// and has been adopted since.
+// and has been adopted since. The result includes Nodes that a starting Machine may still adopt: see [Node.IsLeftBehind].
 func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspects []Suspect) (found []Node, err error) {
 	machines := &clusterMachines{reader: c, cluster: cluster}
 	for _, suspect := range suspects {
@@ -220,7 +220,7 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 
 // claimOf returns how strongly one Machine is linked to a Node. It tries the most reliable evidence first.
 // In ascending order, the Node is unclaimed, contested (the Machine may take it over), awaited (it may turn out to be
-// the Machine's own) or adopted.
+// the Machine's own) or adopted. Only an unclaimed Node may be tainted or deleted. A contested one is just reported.
 func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	// A nodeRef or a provider ID shows which Node the Machine has.
 	switch {
@@ -246,7 +246,7 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 	// Otherwise the only possible link is that the Machine reuses the Node's host.
 	// A Node that is older than the Machine cannot have registered for it.
 	switch {
-	case !suspect.mayBeReused || nodeIsOlder:
+	case !suspect.mayBeReused || nodeIsOlder: // mayBeReused means that the Node was found by its host's name or provider ID.
 		return unclaimed
 	case suspect.isRunning: // A reused host can register before its next Machine shows the provider ID.
 		return awaited

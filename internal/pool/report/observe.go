@@ -277,7 +277,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 
 	observed.decided = r.memory.reuseOrDecide(p, sources, r.Evaluator.Now)
 	obstacle := p.ObstacleTo(observed.decision, cluster)
-	observed.keepsSize = obstacle.KeepsSize()
+	observed.keepsSize = obstacle.KeepsSize() // This is false without an obstacle, and for an invalid schedule.
 	if observed.isPaused() {
 		observed.pauseMessage = obstacle.Message
 	}
@@ -319,7 +319,7 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
-		if !p.clusterIsUnwatched {
+		if !p.clusterIsUnwatched { // The manager never connects to a Cluster that its watch filter excludes.
 			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
 		}
 		if read != nil {

@@ -67,7 +67,8 @@ func (e *Evaluator) Sources(ctx context.Context, p pool.Pool) ([]sizing.Source, 
 }
 
 // evaluateSelecting returns a source for each ScheduledPool that selects the pool, with its lead time and Bookings.
-// If Bookings cannot be read, it adds a source with a problem, which keeps the pool from shrinking.
+// A source with a problem keeps the pool from shrinking. There is one if Bookings cannot be read, and one for a
+// ScheduledPool with an invalid selector that may have matched before.
 func (e *Evaluator) evaluateSelecting(ctx context.Context, p pool.Pool) (sources []sizing.Source, err error) {
 	booked, err := e.readBookings(ctx, p.ClusterKey())
 	if err != nil {
@@ -118,11 +119,11 @@ func (e *Evaluator) evaluateOnce(ctx context.Context, sp *v1alpha1.ScheduledPool
 	}
 
 	plan, errs := objects.Plan()
-	return e.Add(objects, plan, errs), nil
+	return e.Add(objects, plan, errs), nil // Add also stores the result in e.known.
 }
 
-// Decide returns the decision for a pool, for callers that do not know the manager's feature gates. The variable
-// counts if the manager has recorded it on the pool.
+// Decide returns the decision for a pool, for callers that do not know the manager's feature gates. The ClusterClass
+// variable named schedule counts if the manager has recorded it on the pool.
 func (e *Evaluator) Decide(ctx context.Context, p pool.Pool) (sizing.Decision, error) {
 	sources, err := e.Sources(ctx, p)
 	in := p.Input(sources, e.Now)

@@ -93,8 +93,8 @@ func (s Source) nextTransition() time.Time { return instants.Earliest(s.State.Un
 // isBridged reports whether a Booking has kept the schedule active across its previous regular transition.
 func (s Source) isBridged() bool { return s.State.Since.Before(s.lastTransition()) }
 
-// hasJustBridged reports whether such a transition was less than a minute ago. Those of unsettled schedules are not stored.
-func (t Target) hasJustBridged(now time.Time) bool {
+// hasJustPassedBookedTransition reports whether such a transition was less than a minute ago. Those of unsettled schedules are not stored.
+func (t Target) hasJustPassedBookedTransition(now time.Time) bool {
 	return slices.ContainsFunc(t.Sources, func(s Source) bool {
 		return s.isBridged() && now.Sub(s.lastTransition()) < time.Minute
 	})
@@ -159,7 +159,7 @@ func (d Decision) RaisedSize(booking v1alpha1.BookingSpec, earlier time.Time) (S
 			regularPlan = s.regular
 		}
 
-		isOpen := regularPlan.IsOpen(earlier) && regularPlan.IsOpen(d.in.Now)
+		isOpen := regularPlan.IsOpen(earlier) && regularPlan.IsOpen(d.in.Now) // An early start does not count, because its Nodes are still booting.
 		regular[i] = s.withActive(isOpen)
 		booked[i] = s.withActive(isOpen || s.IsBookedBy(booking))
 	}

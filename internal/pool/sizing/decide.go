@@ -52,7 +52,7 @@ type situation struct {
 // decideSize chooses the next state: a paused pool keeps its replicas, one whose schedules cannot be trusted yet only
 // grows, and any other follows them. [Decide] adds the notices and the holds on the autoscaler.
 func decideSize(in Input) Decision {
-	stored := in.State.withoutHold()
+	stored := in.State.withoutHold() // A hold narrows the autoscaler bounds for a while.
 	goal := wanted(stored, in.Sources)
 	current, happened := readNews(stored, goal, in)
 	c := situation{Goal: goal, news: happened, in: in}
@@ -148,7 +148,7 @@ func (c situation) mayRemove() bool {
 	case !c.unsettled:
 		return true
 	case !c.isScheduled(): // The last schedule may be about to return under another name.
-		return !c.in.State.isControlled()
+		return !c.in.State.isControlled() // A pool that is pinned or was never scheduled has nothing to wait for.
 	case !c.due: // No new size is due, so a grace period continues, unless the earlier schedules may have cancelled it.
 		return !c.mayHaveMissedWindow
 	default:
@@ -190,7 +190,7 @@ func (c situation) isPureGrowth(s State) bool {
 		return isFirstSize || c.asksForMore(s, c.Wanted)
 	}
 
-	result := c.withWantedSize(s)
+	result := c.withWantedBoundsAndMinReplicas(s)
 	grows := c.asksForMore(s, c.Wanted) && !result.hasSizeOf(s)
 	lowersNothing := result.Size().Covers(s.Size())
 	return lowersNothing && (isFirstSize || grows)
@@ -255,7 +255,8 @@ func (c situation) isStartedBelowMinimum(s State) bool {
 // startedReplicas returns the minimum that a start restores. It includes the pool's own replicas if a schedule only raises them.
 func (c situation) startedReplicas() int32 { return max(c.Wanted.Min, c.fewestReplicas()) }
 
-// apply starts to give the pool a new size. That overrides manual scaling, unless the pool wakes or its size is raised.
+// apply starts to give the pool a new size. That removes replicas that others have added, unless the pool wakes, or the
+// size changes between two transitions without a lower maximum.
 func (c situation) apply(s State) State {
 	next := c.recordAsApplied(c.saveOwnSize(s))
 
@@ -264,10 +265,10 @@ func (c situation) apply(s State) State {
 		return c.resize(next)
 	}
 
-	// The surplus comes from the previous scheduled size or from manual scaling. Of the results below, only resize removes it.
+	// The surplus comes from the previous scheduled size or from manual scaling. Only resize removes it, after any grace period.
 	wakes := c.Target.Own && !c.peakEnds(s)
 	if wakes {
-		return c.withWantedSize(next)
+		return c.withWantedBoundsAndMinReplicas(next)
 	}
 	if !c.keepsMaximum(s) { // This is the usual scale-down, for example at the end of a window.
 		return c.resize(next)
@@ -278,7 +279,7 @@ func (c situation) apply(s State) State {
 	if onlyRaises { // These lower no bound that a user has raised.
 		return c.raise(next, c.Wanted, c.Wanted.Min)
 	}
-	return c.withWantedSize(next)
+	return c.withWantedBoundsAndMinReplicas(next)
 }
 
 // keepsMaximum reports whether one scheduled size replaces another between two transitions, and allows at least as many

@@ -30,6 +30,7 @@ import (
 // limit if a schedule that had asked for the removed replicas sets none. A scale-down to zero is the exception, because
 // the API requires a timeout for it.
 func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
+	// Gone has the schedules that were just deleted or disabled. A hibernation schedule is superseded by one with both sizes.
 	all := schedulesWith(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
 	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
 	hadAsked := func(one seenSchedule) bool { return one.Asked > remaining }
@@ -84,7 +85,7 @@ func (s State) latestDrainLimit() scaledown.DrainLimit {
 }
 
 // withEditedTimeout updates a recorded limit to the timeouts that its schedules have now, so that an edit reaches a
-// running drain. [seen.withSchedules] stores these timeouts.
+// running drain. [seen.withSchedules] stores a longer timeout at once, and a shorter one when the edit has settled.
 func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
 	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)

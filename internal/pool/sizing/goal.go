@@ -85,8 +85,8 @@ func (g Goal) writesBounds(s State) bool {
 	return s.Bounds.Exist() && (g.Target.HasScheduledPool() || s.Saved.Bounds != nil)
 }
 
-// withWantedSize ends the grace period, sets the wanted bounds, and adds missing replicas. It removes none.
-func (g Goal) withWantedSize(s State) State {
+// withWantedBoundsAndMinReplicas ends the grace period, sets the wanted bounds, and adds missing replicas. It removes none.
+func (g Goal) withWantedBoundsAndMinReplicas(s State) State {
 	s.Replicas = max(s.Replicas, g.fewestReplicas())
 	s.GracePeriod = nil
 	s.seen.Surplus = nil

@@ -48,9 +48,9 @@ func (c situation) resize(s State) State {
 		}
 	}
 
-	next := c.lowerOrWait(s, replicas)
+	next := c.lowerOrWait(s, replicas) // It waits for Cluster API to find the Nodes that must be drained.
 	if next.Replicas <= c.Remaining() {
-		return c.withWantedSize(next)
+		return c.withWantedBoundsAndMinReplicas(next)
 	}
 
 	// Some surplus replicas must still wait.
@@ -106,7 +106,7 @@ func (c situation) lowerOrWait(s State, replicas int32) State {
 			wait.Until = wait.Since.Add(timeout)
 		}
 
-		if timeout == 0 || c.in.Now.Before(wait.Until) {
+		if timeout == 0 || c.in.Now.Before(wait.Until) { // If neither timeout is set, the wait has no limit.
 			s.seen.NodeLookup = wait
 			return s
 		}
@@ -191,7 +191,7 @@ func (d Decision) GraceEnd() (end time.Time) {
 	return end
 }
 
-// DescribeGracePeriod returns a sentence about the ends of the running grace periods.
+// DescribeGracePeriod returns a sentence about the ends of the running grace periods. The pool must have at least one.
 func (s State) DescribeGracePeriod() string {
 	var ends []string
 	periods := s.runningPeriods()
@@ -216,6 +216,6 @@ func (d Decision) WithoutIdleReplicas(remaining int32) Decision {
 func (d *Decision) EndGracePeriod() {
 	if d.GracePeriod != nil {
 		d.Replicas = min(d.Replicas, d.Remaining())
-		d.State = d.withWantedSize(d.State)
+		d.State = d.withWantedBoundsAndMinReplicas(d.State)
 	}
 }

@@ -152,19 +152,19 @@ func (n nextTransition) hasPassed(now time.Time) bool {
 	return !n.At.IsZero() && !now.Before(n.At.Time)
 }
 
-// isNow reports whether the settled schedules still specify this size. Their windows last at least a minute.
-func (n nextTransition) isNow(now time.Time) bool {
+// hasJustPassed reports whether the transition was less than a minute ago. No window is shorter, so its size still applies.
+func (n nextTransition) hasJustPassed(now time.Time) bool {
 	return n.hasPassed(now) && now.Sub(n.At.Time) < time.Minute
 }
 
-// allows reports whether the target is at least as large as this size.
-func (n nextTransition) allows(t Target) bool {
+// isCoveredBy reports whether the target is at least as large as this size.
+func (n nextTransition) isCoveredBy(t Target) bool {
 	return t.Own == n.Own && t.Size.Covers(n.size())
 }
 
 // isLatest reports whether the target results from this transition, and not from a later one.
 func (n nextTransition) isLatest(t Target) bool {
-	return n.allows(t) && !slices.ContainsFunc(t.Sources, func(s Source) bool { return s.State.Since.After(n.At.Time) })
+	return n.isCoveredBy(t) && !slices.ContainsFunc(t.Sources, func(s Source) bool { return s.State.Since.After(n.At.Time) })
 }
 
 type settling struct {

@@ -63,8 +63,9 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	target := goal.Target
 	hasStoredSchedules := stored.seen.exists()
 	happened := news{
-		transition:          hasNewTransition(stored, target),
-		expected:            stored.seen.Next.isNow(in.Now) && stored.seen.Next.allows(target),
+		transition: hasNewTransition(stored, target),
+		// The settled schedules would also have asked for this size, or a smaller one, now.
+		expected:            stored.seen.Next.hasJustPassed(in.Now) && stored.seen.Next.isCoveredBy(target),
 		mayHaveMissedWindow: stored.seen.Next.hasPassed(in.Now) && !stored.seen.Next.isLatest(target),
 	}
 
@@ -89,7 +90,7 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	if hasStoredSchedules {
 		// During a Booking, a transition of the regular schedule acts like a start: it restores the minimum.
 		settles := current.seen.Settling.inProgress() && !happened.unsettled
-		passedUnstoredTransition := happened.unsettled && target.hasJustBridged(in.Now)
+		passedUnstoredTransition := happened.unsettled && target.hasJustPassedBookedTransition(in.Now)
 		passedTransition := stored.seen.Next.hasPassed(in.Now) || passedUnstoredTransition
 		regularMayHaveChanged := passedTransition || overrides.resumed || settles
 		changedDuringBooking := regularMayHaveChanged && target.hasRunningOrRecentBooking(in.Now)
@@ -129,7 +130,7 @@ func (g Goal) isDue(s State, transition bool) bool {
 		return true
 	case s.Applied.Size != record.Size && !g.Target.keepsFullOutsideSize(s): // A hibernating pool keeps an earlier release's larger size.
 		return true
-	case g.IsAwake: // The pool already has its own size.
+	case g.IsAwake: // The pool was already given its own size.
 		return false
 	}
 
@@ -156,7 +157,8 @@ func findEdits(stored []seenSchedule, t Target) (edits []edit) {
 		}
 	}
 
-	for _, one := range missingFrom(t.schedules(), stored) {
+	removed := missingFrom(t.schedules(), stored) // This includes the schedules that are now disabled or invalid.
+	for _, one := range removed {
 		edits = append(edits, edit{one.Name, Source{Name: one.Name}.String() + " no longer applies"})
 	}
 	return edits

@@ -35,8 +35,9 @@ func isStale(err error) bool { return errors.Is(err, errStale) }
 // staleRetry is the requeue delay after errStale. Not every change triggers a reconcile.
 const staleRetry = time.Second
 
-// confirmInputs reads the Cluster and the schedules of a pool from the API server, and returns errStale if they differ
-// from the cached ones. It precedes each removal, because the timers of a manager that was frozen or has lost its
+// confirmInputs reads the Cluster and the schedules of a pool from the API server, and returns errStale if the cache
+// has missed an edit of a spec, a pause, a start or a stop.
+// It precedes each removal, because the timers of a manager that was frozen or has lost its
 // connection fire before its cache catches up. The resourceVersion of each write protects the pool and its Machines.
 func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) error {
 	if r.APIReader == nil {
@@ -56,13 +57,14 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 	if err != nil {
 		return err
 	}
-	if !slices.EqualFunc(sources, o.Sources, isSameSource) {
+	if !slices.EqualFunc(sources, o.Sources, hasSameSpecAndState) {
 		return errStale
 	}
 	return nil
 }
 
-func isSameSource(a, b sizing.Source) bool {
+// hasSameSpecAndState ignores a changed Booking or override unless it activates or deactivates the schedule.
+func hasSameSpecAndState(a, b sizing.Source) bool {
 	return a.Revision == b.Revision &&
 		a.Paused == b.Paused &&
 		a.State.Wants == b.State.Wants

@@ -57,11 +57,11 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 	var errs []error
 	for _, m := range o.Members() {
 		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Machine.Annotations)}
-		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name])
+		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name]) // Without an entry, this cancels any shutdown of the Machine.
 		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
 	}
 
-	for _, m := range o.Current.ScaledAway(o.Machines) {
+	for _, m := range o.Current.ScaledAway(o.Machines) { // The drain limit must not apply to a rollout or a remediation.
 		deadline, err := r.limitDeletion(ctx, o, d, m, now)
 		deadlines = append(deadlines, deadline)
 		errs = append(errs, err)
@@ -80,7 +80,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d decide.Step, m *clusterv1.Machine, now time.Time) (time.Time, error) {
 	limit := o.DrainLimit(d, m)
 	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
-	if d.IsPaused() { // Ending a drain would delete its remaining Pods.
+	if d.IsPaused() { // Ending a drain would delete its remaining Pods. The limit is empty during a pause, and is not recorded.
 		return deadline, nil
 	}
 

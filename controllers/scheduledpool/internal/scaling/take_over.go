@@ -34,8 +34,8 @@ import (
 // policyInterval is the time between the checks of the policy, which the manager may not watch.
 const policyInterval = 30 * time.Second
 
-// writesThroughPolicy reports whether a write must leave the fields to their owners. That includes the last write.
-func writesThroughPolicy(o *decide.Observed, d decide.Step) bool {
+// isOrWasTakenOver reports whether the pool is taken over before or after a write, which must then leave the fields to their owners.
+func isOrWasTakenOver(o *decide.Observed, d decide.Step) bool {
 	return d.TakenOver || o.Current.TakenOver
 }
 

@@ -94,6 +94,7 @@ const (
 
 // rank returns the place of the Machine in the order of removal. The lowest rank goes first.
 // The cases are in that order, except for the last three: counted Machines precede uncounted and then protected ones.
+// An unusable Machine has no Node, or one that is unhealthy or gated. A counted Machine has a known number of Pods.
 func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
@@ -192,9 +193,10 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 	needsWrite := false
 	for i, m := range members {
 		isSurplus := i < surplus
-		isChosen := m.Stage != "" && m.Stage != scaledown.Reopening // Reopening means that its shutdown was cancelled.
-		acceptsPods := !m.isCordoned && !isUnusable(m.Machine)
-		goesFirst := isChosen || !acceptsPods
+		// A shutdown begins with a notice, a taint or the counting of Pods. Reopening means that it was cancelled.
+		hasBegunShutdown := m.Stage != "" && m.Stage != scaledown.Reopening
+		acceptsPods := !m.isCordoned && !isUnusable(m.Machine) // sortByRank ignores the cordon of a Node with scale-down-disabled.
+		goesFirst := hasBegunShutdown || !acceptsPods
 
 		next := m.Shutdown
 		switch {
@@ -224,7 +226,7 @@ func (o *Observed) pendingRemovals() map[string]scaledown.Shutdown {
 
 	shutdowns := map[string]scaledown.Shutdown{}
 	for _, m := range members {
-		isLeaving := m.Stage == scaledown.Removing || o.Current.Replicas == 0
+		isLeaving := m.Stage == scaledown.Removing || o.Current.Replicas == 0 // A scale-down to zero needs no marks.
 		if isLeaving && len(shutdowns) < surplus {
 			shutdowns[m.Machine.Name] = m.Shutdown
 		}
