@@ -111,6 +111,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Named(controllerName).
 		WithOptions(options).
 		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(filter, predicate.Funcs{UpdateFunc: nodes.ScheduledMachineChanged})).
+		// Deletions.Watch filters nothing. It records when Machines end, for the cleanup of their Nodes.
 		Watches(&clusterv1.Machine{},
 			handler.EnqueueRequestForOwner(mgr.GetScheme(), mgr.GetRESTMapper(), &v1alpha1.ScheduledMachine{}, handler.OnlyControllerOwner()),
 			builder.WithPredicates(r.Nodes.Deletions.Watch(), nodes.MachineChanged())).
@@ -149,8 +150,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	cordoned := r.nodeOfCancelledDrain(ctx, objects)
 	if cordoned != nil {
 		uncordoned = r.uncordon(ctx, req, objects, cordoned)
-		if !uncordoned.Failed() {
-			return uncordoned.Requeue() // The cached Node still has the cordon, which is no problem to report.
+		// The cached Node still has the cordon. Report it only if the cluster is unreachable or has rejected the write.
+		isDoneOrPending := !uncordoned.Failed()
+		if isDoneOrPending {
+			return uncordoned.Requeue()
 		}
 	}
 
@@ -163,7 +166,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return result, errors.Join(uncordoned.Err, err, noticeErr)
 }
 
-// reconcileTaints gives the Node the taints for the stage of its Machine, and writes the status.
+// reconcileTaints gives the Node of a running Machine its declared taints, and writes the status. In the grace period, a
+// Node that was already tainted gets only the shutdown taints. The Node of a terminating Machine stays unchanged.
 // notices holds the keys of the shutdownNotice taints that are due. Without a Machine, the stage is [running].
 func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, objects inputs.Objects, notices []string) (ctrl.Result, error) {
 	stage := r.stageOf(objects)
@@ -174,7 +178,7 @@ func (r *Reconciler) reconcileTaints(ctx context.Context, req ctrl.Request, obje
 	sm := objects.ScheduledMachine
 	original := sm.DeepCopy()
 	d := r.newDeclaration(ctx, objects, running, notices)
-	result, err := r.reconcileNode(ctx, req, objects, d)
+	result, err := r.taintNodeOrDeleteOrphan(ctx, req, objects, d)
 	setNodeStatus(sm, d)
 	clearIdleCheck(sm)
 	reportCordon(sm, d)
@@ -248,7 +252,7 @@ func (r *Reconciler) newDeclaration(ctx context.Context, objects inputs.Objects,
 	return d
 }
 
-func (r *Reconciler) reconcileNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, d *nodes.Declaration) (ctrl.Result, error) {
+func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Request, objects inputs.Objects, d *nodes.Declaration) (ctrl.Result, error) {
 	switch {
 	case objects.Cluster == nil:
 		d.NoNode(fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName))

@@ -113,7 +113,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	// Record what has gone wrong so far, because the steps may delete the Machine that shows it.
 	fault := report.FindFault(before, r.observer.Explain(ctx, before))
-	before = r.storeFailure(ctx, before, report.FailureIfNodeWasLost(before, fault)) // Only if the last window lost its Node unnoticed.
+	// These two write the status only after a failure: the window that has ended lost its Node unnoticed, or a host is
+	// being deleted with Pods or volumes.
+	before = r.storeFailure(ctx, before, report.FailureIfNodeWasLost(before, fault))
 	before = r.reportShutdownLoss(ctx, before)
 
 	after, result := r.actor.Run(ctx, before)
@@ -152,7 +154,7 @@ func (r *Reconciler) reconcilePaused(ctx context.Context, s state.Snapshot) (ctr
 	// A deletion that began before the pause can still lose Pods or volumes.
 	s = r.reportShutdownLoss(ctx, s)
 	// Only the pause of `kubectl 5spot pause` cancels a grace period or a drain.
-	retryAt, err := r.actor.CancelShutdownIfHeld(ctx, s)
+	retryAt, err := r.actor.CancelShutdownIfPausedByPlugin(ctx, s)
 	err = errors.Join(err, r.reportPause(ctx, s))
 	return ctrl.Result{RequeueAfter: requeue.AfterReconcile(s.Now, r.Clock.Now(), s.NextActivation, s.NextCleanup, retryAt)}, err
 }

@@ -34,8 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// recallFailure returns the failure of a ScheduledMachine until it has ended, and otherwise nil.
-func (r *Reconciler) recallFailure(s state.Snapshot) *v1alpha1.FailedWindow {
+// unresolvedFailure returns the failure of a ScheduledMachine until it has ended, and otherwise nil.
+func (r *Reconciler) unresolvedFailure(s state.Snapshot) *v1alpha1.FailedWindow {
 	if report.EndsFailure(s) {
 		r.observer.Losses.End(s.ScheduledMachine.UID)
 	}

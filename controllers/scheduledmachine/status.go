@@ -55,6 +55,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		return ctrl.Result{Priority: new(report.Priority(s.ScheduledMachine)), RequeueAfter: result.Step.Postponed.HangingFor}, nil
 	}
 
+	// Findings runs the preflight check if it is due. A template that the Cluster cannot own fails that check.
 	findings := r.observer.Findings(ctx, s, result)
 	errs := r.actor.OwnTemplates(ctx, s, findings.UnownedTemplates)
 	if len(errs) > 0 {
@@ -64,7 +65,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		findings.Undeleted = r.observer.Undeleted(ctx, s)
 	}
 
-	in := report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.recallFailure(s)}
+	in := report.Input{Snapshot: s, Fault: fault, Result: result, Findings: findings, RemovalFailure: r.unresolvedFailure(s)}
 	computed := report.Compute(in)
 	updated := computed.ScheduledMachine
 
@@ -76,7 +77,7 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		err := result.Err
 		if quiet > 0 {
 			// The Machine's UpToDate condition and the cleanup of an expired override must not wait for minutes.
-			err = errors.Join(err, r.actor.FollowStatus(ctx, s, updated))
+			err = errors.Join(err, r.actor.SyncUpToDateAndOverride(ctx, s, updated))
 		}
 		untilNextCheck := requeue.After(s.Now, s.Now.Add(delay), instants.Next(s.Now, computed.RequeueAt))
 		return report.Later(s, untilNextCheck), err
@@ -93,9 +94,9 @@ func (r *Reconciler) report(ctx context.Context, s state.Snapshot, fault report.
 		ctrl.LoggerFrom(ctx).Info("The drain is not complete", "Machine", s.Machine.Name, "obstacle", result.Drain.Obstacle)
 	}
 
-	r.expectStatus(s.ScheduledMachine, updated)
+	r.expectStatus(s.ScheduledMachine, updated) // The watch event for a routine status then causes no reconcile.
 	writeErr := status.Write(ctx, r.statusWriter(), report.OwnedFields, s.ScheduledMachine, updated)
-	followErr := r.actor.FollowStatus(ctx, s, updated)
+	followErr := r.actor.SyncUpToDateAndOverride(ctx, s, updated)
 	return computed.Result(s.Now, r.Clock.Now()), errors.Join(result.Err, writeErr, followErr)
 }
 

@@ -74,13 +74,14 @@ func (d *Declaration) whyNoNode() string {
 }
 
 // reportIfFailed sets NodeTainted if an operation on the workload cluster failed, and returns when to retry.
+// An unreachable cluster makes it Unknown, with the reason NoNodeYet if the Machine has no nodeRef.
 func (d *Declaration) reportIfFailed(result workload.Result) (ctrl.Result, error) {
 	switch result.Outcome {
 	case workload.Refused:
 		d.setCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.PatchFailedReason, result.Message)
 	case workload.Unreachable:
 		d.markUnreachable(result.Message)
-	case workload.NotConnected: // The connection has not been tried yet, so an earlier result stays.
+	case workload.NotConnected: // The connection is untried or its Node cache is not current, so an earlier result stays.
 		if !conditions.Has(d.Object, v1alpha1.NodeTaintedCondition) {
 			d.markUnreachable(result.Message)
 		}

@@ -48,7 +48,7 @@ func (d *Declaration) isReportedTainted(node *corev1.Node) bool {
 
 // reportUnwritten sets the status for a Node whose taints this reconcile leaves unchanged.
 func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
-	frozen := d.isFrozenByGracePeriod(node)
+	frozen := d.isFrozenByGracePeriod(node) // A Node that is held, or was never tainted, is not frozen.
 	switch {
 	case !util.IsNodeReady(node):
 		d.reportNode(node, plan)

@@ -41,8 +41,8 @@ const HoldWarningAfter = 5 * time.Minute
 // does not write the Node, so no watch event would end the wait.
 const gateRetry = time.Second
 
-// checkGates records which NodeGates must act on a held Node before the holdUntilTainted startup taint is removed.
-func (k *Keeper) checkGates(ctx context.Context, d *Declaration, node *corev1.Node) (err error) {
+// findPendingGates records which NodeGates must act on a held Node before the holdUntilTainted startup taint is removed.
+func (k *Keeper) findPendingGates(ctx context.Context, d *Declaration, node *corev1.Node) (err error) {
 	mayBeReleased := taints.IsHeld(node) && util.IsNodeReady(node)
 	if k.PendingGates == nil || !mayBeReleased {
 		return nil
@@ -70,7 +70,7 @@ func (d *Declaration) awaitsHeldNode() bool {
 // holdUntilTainted startup taint, it reports that Node as held: the taint can keep it from getting a providerID.
 func (k *Keeper) reportNoNode(ctx context.Context, d *Declaration) {
 	var name string
-	if d.awaitsHeldNode() {
+	if d.awaitsHeldNode() { // holdUntilTainted is set, and neither the status nor the Machine names a Node.
 		isNewAndHeld := func(node *corev1.Node) bool { return taints.IsHeld(node) && !d.isOlderThanMachine(node) }
 		name, _ = k.findByName(ctx, d, isNewAndHeld)
 	}

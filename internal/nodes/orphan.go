@@ -52,7 +52,7 @@ func (k *Keeper) DeleteLeftNode(ctx context.Context, req reconcile.Request, d *D
 // reports that there is no Node, even if the Node was kept because its host may still run.
 // If it returns an error, d.NodeRef stays for the retry.
 func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) error {
-	err := k.deleteOrphan(ctx, d.clusterKey(), d.Object, d.NodeRef)
+	err := k.deleteOrphanIfStopped(ctx, d.clusterKey(), d.Object, d.NodeRef)
 	switch {
 	case apierrors.IsForbidden(err): // A missing permission to delete Nodes must not block the next Machine.
 		d.NoNode(fmt.Sprintf("There is no Machine. Node %s of the previous Machine could not be deleted and must be removed manually: %v", d.NodeRef.Name, err))
@@ -64,9 +64,10 @@ func (k *Keeper) deleteOrphanAndReport(ctx context.Context, d *Declaration) erro
 	return nil
 }
 
-// deleteOrphan deletes a Node if it still belongs to owner's Machine and that Machine no longer exists.
-// It keeps a Node whose host may still run, and deletes none during `clusterctl move`.
-func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, owner client.Object, ref *v1alpha1.NodeReference) error {
+// deleteOrphanIfStopped deletes a Node if it still belongs to owner's Machine and that Machine no longer exists.
+// It keeps a Node whose host may still run: it sent a heartbeat well after the Machine's end or, if that end was not seen,
+// is Ready and not cordoned. A paused Cluster is an error, because `clusterctl move` deletes the Machines of running hosts.
+func (k *Keeper) deleteOrphanIfStopped(ctx context.Context, cluster client.ObjectKey, owner client.Object, ref *v1alpha1.NodeReference) error {
 	machine := owner.GetName()
 	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {
 		node := &corev1.Node{}
@@ -76,7 +77,7 @@ func (k *Keeper) deleteOrphan(ctx context.Context, cluster client.ObjectKey, own
 		if string(node.UID) != ref.UID || node.Annotations[clusterv1.MachineAnnotation] != machine {
 			return nil // The Node was recreated or belongs to another Machine.
 		}
-		if mayHaveRunAfter(node, k.Deletions.EndOf(cluster, machine)) {
+		if mayHaveOutlivedMachine(node, k.Deletions.EndOf(cluster, machine)) {
 			return nil // The package leftbehind reports the Node.
 		}
 
@@ -117,9 +118,9 @@ func (k *Keeper) confirmNoMove(ctx context.Context, key client.ObjectKey) error 
 	return nil
 }
 
-// mayHaveRunAfter reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
+// mayHaveOutlivedMachine reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
 // by hand during an outage of the manager. If that end is unknown, it is true for any Node that is in service.
-func mayHaveRunAfter(node *corev1.Node, machineEnd time.Time) bool {
+func mayHaveOutlivedMachine(node *corev1.Node, machineEnd time.Time) bool {
 	if machineEnd.IsZero() {
 		return noderefutil.IsNodeReady(node) && !node.Spec.Unschedulable
 	}

@@ -204,14 +204,14 @@ func (k *Keeper) reconcileNode(ctx context.Context, d *Declaration) error {
 	_, d.Closed = taints.Closed(node, v1alpha1.ClosingTaint)
 	d.Notified = slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return taints.IsNotice(t.Key) })
 	d.checkRegistration(node)
-	if err := k.checkGates(ctx, d, node); err != nil {
+	if err := k.findPendingGates(ctx, d, node); err != nil {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
 
 	plan := d.plan(node)
 	d.contest = k.restores.contestOf(node, plan.Owned, time.Now())
 	// No write is sent if no change is due, if the Node is not Ready or is being deleted, or if it is in its grace
-	// period and was already tainted.
+	// period and was already tainted. A taint that someone keeps removing is due only after the backoff in d.contest.
 	if d.shouldSkipWrite(node, plan) {
 		d.reportUnwritten(node, plan)
 		return nil

@@ -39,7 +39,8 @@ import (
 // DeletePredecessorNodes deletes the Nodes that a deleted ScheduledMachine of the same name left behind, for
 // example because the workload cluster was down. Call it before the first Machine is created, which could
 // otherwise take over a cordoned Node. The finalizer of a terminating sm also calls it, to delete sm's own last Node.
-// It keeps the other Nodes that are in service, and does nothing if the Nodes cannot be listed.
+// It keeps the other Nodes that are in service, and any Node whose host may still run or whose Machine exists.
+// It does nothing if the Nodes cannot be listed.
 func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.ScheduledMachine) error {
 	cluster := client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}
 	k.Clusters.AwaitConnection(ctx, cluster) // This can be the first use of the Cluster.
@@ -57,7 +58,7 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 			continue
 		}
 		// A missing permission to delete Nodes must not block the Machine. A cordon is reported later.
-		err := k.deleteOrphan(ctx, cluster, sm, nodeReference(node.Name, string(node.UID)))
+		err := k.deleteOrphanIfStopped(ctx, cluster, sm, nodeReference(node.Name, string(node.UID)))
 		if err != nil && !apierrors.IsForbidden(err) {
 			return fmt.Errorf("deleting orphaned Node %s of an earlier ScheduledMachine with this name: %w", node.Name, err)
 		}

@@ -49,7 +49,7 @@ func withoutUnreadFields(sm *v1alpha1.ScheduledMachine) *v1alpha1.ScheduledMachi
 	read.Status.NodeUsableTime = nil
 
 	// The controller checks only whether Ready exists. Of MachineReady it needs only the reason, for example to see that
-	// the objects of an earlier Machine still exist.
+	// the objects of an earlier Machine still exist. It needs no reason that only repeats the Machine's Ready condition.
 	read.Status.Conditions = make([]metav1.Condition, 0, len(sm.Status.Conditions))
 	for _, c := range sm.Status.Conditions {
 		repeatsReadiness := c.Type == v1alpha1.MachineReadyCondition && isReadiness(c.Reason)

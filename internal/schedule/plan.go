@@ -64,7 +64,7 @@ type Inputs struct {
 // Plan is a compiled schedule. For any time, it computes whether the Machine should exist and why. It is
 // immutable and safe for concurrent use.
 type Plan struct {
-	// halt, if not nil, suspends the schedule: [Plan.At] returns this state for every time.
+	// halt, if not nil, suspends the schedule: [Plan.At] returns this state, unless a reclaim takes precedence.
 	halt *State
 	// invalidMachine is true if no Machine may be created, because the spec fields that describe it are
 	// invalid.
@@ -103,7 +103,8 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	}
 
 	// A halt is a fixed state that replaces the schedule. One that deletes the Machine, such as the kill switch,
-	// also applies to a disabled or invalid schedule.
+	// also applies to a disabled or invalid schedule. Such a schedule otherwise keeps its Machine, unless it is disabled
+	// with whenDisabled: Stop and in.Halt is nil. A missing SharedSchedule together with in.InvalidMachine counts as invalid.
 	plan.halt = resolved.suspendedState(path)
 	if plan.halt != nil {
 		if in.Halt != nil && in.Halt.Wants.Leaving() {
@@ -257,7 +258,8 @@ func (p *Plan) Edges(t time.Time) (activation, cleanup time.Time) {
 type Span struct{ From, To time.Time }
 
 // Spans returns the periods during which the schedule is active, clipped to the range between from and to.
-// Transition times are in the time zone of the schedule.
+// Transition times are in the time zone of the schedule. Overrides, Bookings and early starts count, but [Inputs.Halt],
+// such as the kill switch, does not.
 func (p *Plan) Spans(from, to time.Time) []Span {
 	var spans []Span
 	isActive := p.Active(from)

@@ -216,7 +216,7 @@ func (p *Plan) addConflict(taint v1alpha1.NodeTaint, facts *Facts, reason Confli
 	}
 
 	p.Conflicts = append(p.Conflicts, c)
-	if c.Undeclared() {
+	if reason == ChangedUndeclared {
 		p.GivenUp = append(p.GivenUp, v1alpha1.NodeTaint{Key: c.Key, Value: c.Applied, Effect: c.Effect})
 	}
 }

@@ -147,7 +147,7 @@ type keepOtherAnnotations struct {
 }
 
 // Data returns the wrapped patch with one null for each deleted annotation. A null for the whole map would also delete
-// the annotations that the cached Node omits.
+// the annotations that the cached Node omits. [Write] uses it only if no annotation remains, so no other change is lost.
 func (p keepOtherAnnotations) Data(o client.Object) ([]byte, error) {
 	data, err := p.Patch.Data(o)
 	if err != nil {

@@ -195,6 +195,8 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	isInvalidWithoutCluster := len(machineErrs) > 0 && o.Cluster == nil
 	invalid := len(lifecycleErrs) > 0 || isInvalidWithoutCluster
 
+	// A missing list of exceptions may be the reason why the Machine runs. MissingExceptions therefore allows a shutdown
+	// only if the status shows that a window was open, or that the shutdown has begun.
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own:                o.ScheduledMachine.Spec.Schedule,
 		Override:           o.Override,

@@ -94,7 +94,7 @@ func (c *Cache) keepConnected(ctx context.Context, k *cluster) {
 			if wasReached {
 				delay = minRetryDelay
 			}
-			needsNewCredentials := apierrors.IsUnauthorized(err) || errors.Is(err, errOutdated)
+			needsNewCredentials := apierrors.IsUnauthorized(err) || errors.Is(err, errKubeconfigChanged)
 			if wasReached && needsNewCredentials {
 				continue // The kubeconfig may have been rotated, so this is no outage yet.
 			}
@@ -144,7 +144,7 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 		endAttempt()
 		c.recordResponse(ctx, k, opened, nodesChanged)
 	}}
-	watch.isOutdated = func() bool { return c.isOutdated(ctx, k.key, opened) }
+	watch.hasNewKubeconfig = func() bool { return c.hasNewKubeconfig(ctx, k.key, opened) }
 	err = opened.retries.Annotate(watchloop.Loop(ctx, watch))
 	if !wasReached {
 		opened.close()

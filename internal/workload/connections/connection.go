@@ -56,8 +56,8 @@ type connection struct {
 	close context.CancelFunc
 }
 
-// isOutdated reports whether a Cluster has a usable kubeconfig that is not the connection's.
-func (c *Cache) isOutdated(ctx context.Context, key client.ObjectKey, current *connection) bool {
+// hasNewKubeconfig reports whether a Cluster has a usable kubeconfig that is not the connection's.
+func (c *Cache) hasNewKubeconfig(ctx context.Context, key client.ObjectKey, current *connection) bool {
 	if c.options.Fingerprint(ctx, key) == current.fingerprint {
 		return false
 	}

@@ -57,9 +57,9 @@ const (
 )
 
 var (
-	errNoAnswer = fmt.Errorf("the API server does not answer: %w", context.DeadlineExceeded)
-	errOutdated = errors.New("the kubeconfig has changed")
-	negotiator  = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
+	errNoAnswer          = fmt.Errorf("the API server does not answer: %w", context.DeadlineExceeded)
+	errKubeconfigChanged = errors.New("the kubeconfig has changed")
+	negotiator           = runtime.NewClientNegotiator(clientgoscheme.Codecs.WithoutConversion(), corev1.SchemeGroupVersion)
 )
 
 // nodeWatch is the [watchloop.Strategy] for the Nodes of a connection. All its watches are short, because their
@@ -68,8 +68,8 @@ type nodeWatch struct {
 	*connection
 	// onResponse is called when the API server has accepted or forbidden a request. nodesChanged is true if the Nodes became readable or forbidden.
 	onResponse func(nodesChanged bool)
-	// isOutdated reports whether a new connection would have another kubeconfig.
-	isOutdated func() bool
+	// hasNewKubeconfig reports whether a new connection would have another kubeconfig.
+	hasNewKubeconfig func() bool
 
 	lastResponse time.Time
 	// giveUpAt is zero during the first attempt.
@@ -85,9 +85,9 @@ func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, 
 	pause := max(minRetryDelay-time.Since(last.Began), 0)
 	wasReached := !w.lastResponse.IsZero()
 	switch {
-	case wasReached && w.isOutdated():
+	case wasReached && w.hasNewKubeconfig():
 		w.nodes.setProblem(ErrStale)
-		return time.Time{}, errOutdated
+		return time.Time{}, errKubeconfigChanged
 	case last.Err == nil:
 		w.giveUpAt = time.Now().Add(max(detectionTime-time.Since(w.lastResponse), minPatience))
 	case apierrors.IsForbidden(last.Err): // The cluster is reachable, and other requests may be allowed.
@@ -96,6 +96,7 @@ func (w *nodeWatch) Next(_ context.Context, last watchloop.Attempt) (time.Time, 
 		w.giveUpAt = time.Now().Add(detectionTime)
 	default:
 		w.nodes.setProblem(fmt.Errorf("%w: %v", ErrStale, last.Err)) //nolint:errorlint // A reader must not mistake the cause, such as NotFound, for its own result.
+		// giveUpAt is zero during the first attempt.
 		hasTimeLeft := pause < time.Until(w.giveUpAt)
 		if !hasTimeLeft || apierrors.IsUnauthorized(last.Err) {
 			return time.Time{}, last.Err

@@ -52,7 +52,7 @@ var hostLocks = keymutex.NewHashed(256)
 // one lock.
 func (a *Actor) create(ctx context.Context, s state.Snapshot, done *decide.Attempts) (_ state.Snapshot, err error) {
 	// A deleted ScheduledMachine of the same name may have left a cordoned or stopped Node, which the first Machine
-	// would take over. Only such Nodes are deleted, and not those that are in service.
+	// would take over. Nodes that are in service, or whose host may still run, are kept.
 	neverHadMachine := s.Machine == nil && s.ScheduledMachine.Status.LastScheduledTime == nil
 	isFirstMachine := neverHadMachine && !s.AdoptsRestoredHost()
 	isFirstObject := isFirstMachine && s.Children.Bootstrap == nil

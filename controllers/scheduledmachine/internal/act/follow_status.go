@@ -37,8 +37,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// FollowStatus performs the writes that depend on the new status of a ScheduledMachine.
-func (a *Actor) FollowStatus(ctx context.Context, s state.Snapshot, reported *v1alpha1.ScheduledMachine) error {
+// SyncUpToDateAndOverride performs the writes that depend on the new status of a ScheduledMachine.
+func (a *Actor) SyncUpToDateAndOverride(ctx context.Context, s state.Snapshot, reported *v1alpha1.ScheduledMachine) error {
 	s.ScheduledMachine = reported
 	return errors.Join(a.writeUpToDateCondition(ctx, s), a.reconcileOverride(ctx, s))
 }

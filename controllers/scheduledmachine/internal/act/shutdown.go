@@ -36,9 +36,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// CancelShutdownIfHeld treats the pause of `kubectl 5spot pause` like a disabled schedule, which cancels the grace period and the
-// drain. The nodetaints controller then reopens the Node. It returns when to retry a postponed write, or zero.
-func (a *Actor) CancelShutdownIfHeld(ctx context.Context, s state.Snapshot) (time.Time, error) {
+// CancelShutdownIfPausedByPlugin treats the pause of `kubectl 5spot pause` like a disabled schedule, which cancels the
+// grace period and the drain. The nodetaints controller then reopens the Node.
+// It returns when to retry a postponed write, or zero.
+func (a *Actor) CancelShutdownIfPausedByPlugin(ctx context.Context, s state.Snapshot) (time.Time, error) {
 	if !s.IsHeld() {
 		return time.Time{}, nil
 	}

@@ -59,8 +59,8 @@ func hasUnrecordedShutdown(s state.Snapshot) bool {
 	return isOnlyOnScheduledMachine || desired.ChangesShutdownAnnotations(s)
 }
 
-// forMachine returns the next step for the state of the Machine. A deletion first waits for the update and the drain
-// that it needs, and a Machine that stays is kept up to date.
+// forMachine returns the next step for the state of the Machine. Before a deletion, the Machine gets its current hooks
+// and timeouts, and the manager's own drain if it needs one. A Machine that stays is kept up to date.
 func forMachine(s state.Snapshot, done Attempts) Step {
 	sm := s.ScheduledMachine
 	var next Step
@@ -71,7 +71,9 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
 		// from removing that finalizer before this controller has seen it.
 		return forOrphaning(s, done.Uncordon)
-	case s.KeepsRestoredHost(): // It was restored without its Machine, so deleting it would skip the drain.
+	case s.KeepsRestoredHost():
+		// A backup has restored a host without its Machine, and no Machine is due to adopt it. The step only reports the
+		// host, because deleting it would skip the drain.
 		return keepRestoredHost(s)
 	case s.Machine == nil && s.Want == schedule.Keep:
 		return Step{}
@@ -118,7 +120,8 @@ func needsUpdateBeforeDeletion(s state.Snapshot, done Attempts) bool {
 	return !maps.Equal(updated.Annotations, s.Machine.Annotations) || !equality.Semantic.DeepEqual(updated.Spec.Deletion, s.Machine.Spec.Deletion)
 }
 
-// forRunning returns the next step if the Machine exists and is not being deleted.
+// forRunning returns the next step if the Machine exists and is not being deleted. A replacement or a scheduled deletion
+// is deferred while the provider could not finish it, as when k0smotron lacks an SSH key.
 func forRunning(s state.Snapshot, done Attempts) Step {
 	switch s.Want {
 	case schedule.Keep:
@@ -128,11 +131,12 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 			// A restore can create the Cluster last. Until then, the Node cannot be drained, and Cluster API deletes no host.
 			return WaitFor(v1alpha1.ClusterNotFoundReason, "Machine %s cannot be drained, because Cluster %s does not exist: restore it", s.Machine.Name, s.ScheduledMachine.Spec.ClusterName)
 		}
+		// A deleted ScheduledMachine can wait for Cluster API to find the Node. The kill switch and a reclaim do not wait.
 		return deleteAfterNodeLookup(s)
 	case schedule.WithCluster:
 		// A foreground deletion only removes the Cluster from the Machine's two owners, and leaves the Machine.
 		if state.IsForegroundDeletion(s.Cluster) {
-			return deleteBecause(s, s.Message)
+			return deleteOrDefer(s, s.Message)
 		}
 		return WaitFor(v1alpha1.MachineDeletingReason, "Waiting for Cluster API to delete Machine %s together with Cluster %s", s.Machine.Name, s.Cluster.Name)
 	case schedule.Off:
@@ -143,7 +147,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 	terminating := slices.IndexFunc(s.Children.All(), func(obj *unstructured.Unstructured) bool { return obj != nil && state.IsDeleting(obj) })
 	switch {
 	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):
-		return deleteBecause(s, "a MachineHealthCheck found it unhealthy, so it will be replaced")
+		return deleteOrDefer(s, "a MachineHealthCheck found it unhealthy, so it will be replaced")
 	case s.ReadErr != nil:
 		return Step{Err: s.ReadErr}
 	case s.NameConflict != nil:
@@ -151,9 +155,9 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 	case s.IsMissing(s.Sources.Infrastructure) && s.Machine.Spec.ProviderID != "":
 		// This happens if clusterctl moved the Machine while it was being deleted, because a move does not
 		// preserve the deletion timestamp.
-		return deleteBecause(s, "its infrastructure object no longer exists")
+		return deleteOrDefer(s, "its infrastructure object no longer exists")
 	case IsOutdatedAndUnprovisioned(s) && !s.Host.IsBooting:
-		return deleteBecause(s, describeChange(s)+" changed before it had a host, so it will be replaced")
+		return deleteOrDefer(s, describeChange(s)+" changed before it had a host, so it will be replaced")
 	case terminating >= 0:
 		return waitForDeletion(s.Children.All()[terminating])
 	case slices.ContainsFunc(s.Sources.All(), s.IsMissing):

@@ -50,10 +50,10 @@ func forDeleting(s state.Snapshot) Step {
 	return next.Until(s.RequeueAt(stage.WakeAt))
 }
 
-// deleteBecause returns the deletion of the Machine, unless the provider could never finish it. A terminating Machine
+// deleteOrDefer returns the deletion of the Machine, unless the provider could never finish it. A terminating Machine
 // would block all later windows, whereas a Machine without a host can serve the next one. Deletions that the user
 // demands, such as by killSwitch, are not deferred, because the Machine could still get a host.
-func deleteBecause(s state.Snapshot, cause string) Step {
+func deleteOrDefer(s state.Snapshot, cause string) Step {
 	mayDefer := s.Want == schedule.On || s.Want == schedule.Off
 	switch {
 	case mayDefer && s.Host.ObstacleErr != nil:
@@ -84,7 +84,7 @@ func deferDeletion(s state.Snapshot, obstacle *providers.Obstacle) Step {
 // ended long ago, so that timeout does not start before the restore has finished.
 func deleteAfterNodeLookup(s state.Snapshot) Step {
 	if !needsNodeLookup(s) {
-		return deleteBecause(s, s.Message)
+		return deleteOrDefer(s, s.Message)
 	}
 
 	due := s.ToRealTime(s.GracePeriodEnd())
@@ -94,7 +94,7 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 
 	deadline := instants.Latest(due, s.ResumedAt()).Add(drainTimeout(s))
 	if !s.RealNow.Before(deadline) {
-		return deleteBecause(s, s.Message)
+		return deleteOrDefer(s, s.Message)
 	}
 	return WaitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine %s cannot be drained, because Cluster API has not found its Node yet: "+
 		"check the connection to Cluster %s. The Machine will be deleted without a drain at %s, when spec.nodeDrainTimeout expires",

@@ -49,11 +49,11 @@ func forClosedWindow(s state.Snapshot) Step {
 	case stage == shutdown.Expired:
 		return deleteAfterNodeLookup(s)
 	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):
-		return deleteBecause(s, "a MachineHealthCheck found it unhealthy. "+s.Message)
+		return deleteOrDefer(s, "a MachineHealthCheck found it unhealthy. "+s.Message)
 	case stage == shutdown.Idle && noNode:
-		return deleteBecause(s, "it has no Node, so it runs no Pods. "+s.Message)
+		return deleteOrDefer(s, "it has no Node, so it runs no Pods. "+s.Message)
 	case stage == shutdown.Idle:
-		return deleteBecause(s, "its Node is idle. "+s.Message)
+		return deleteOrDefer(s, "its Node is idle. "+s.Message)
 	case s.SearchesForNode(): // This controller gets no event when the Nodes can be read again.
 		deadline = instants.Earliest(deadline, s.Now.Add(drain.PollInterval))
 	}

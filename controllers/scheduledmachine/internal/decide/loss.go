@@ -31,6 +31,7 @@ import (
 // LossOfDeletion returns the loss of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
 // may remain. attempt is the manager's own attempt to drain the Node, or nil.
 // A loss is the failure to report because Pods or volumes go down with their host. It is zero if there is none.
+// What remains after an attempt is no loss if the user has chosen not to wait for it, with a timeout of one second.
 func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
@@ -54,7 +55,8 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	return shutdown.Loss{}
 }
 
-// LossOfShutdown returns the loss of a shutdown that Cluster API has performed. If deletion is nil, only the
+// LossOfShutdown returns the loss of a shutdown that Cluster API has performed: Pods or volumes outlasted a timeout of
+// more than one second. deletion describes the Machine when the deletion of its host began. If it is nil, only the
 // DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
 func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Loss {
 	if deletion == nil {
@@ -74,7 +76,7 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 }
 
 // lossOfUnseenShutdown returns a loss if the status shows a blocked drain whose Machine has since disappeared or been
-// replaced, and whose timeout has passed.
+// replaced, and whose timeout has passed. A drain from before a pause, or with a timeout of one second, does not count.
 func lossOfUnseenShutdown(s state.Snapshot) shutdown.Loss {
 	sm := s.ScheduledMachine
 	// DrainBlocked alone does not prove a deletion, because a manager of an earlier release does not remove it.

@@ -33,6 +33,7 @@ import (
 
 // NewMachine builds the next Machine. Its spec.taints has only the taints that are copied from a pool. spec.nodeTaints
 // can override their values but adds none, because the nodetaints controller applies it to the Node.
+// FilledSpec is the spec with the defaults from that pool. In MergeMap, the first map wins.
 func NewMachine(s state.Snapshot) *clusterv1.Machine {
 	sm := s.ScheduledMachine
 	template := machineTemplate(sm)
@@ -67,6 +68,8 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 		},
 	}
 
+	// Annotations keep the measured lead time of `startEarly: auto` if the status is lost, and the copied labels and taints
+	// if the pool changes.
 	inputs.RecordEarlyStart(&machine.ObjectMeta, sm)
 	copied.RecordOn(&machine.ObjectMeta)
 	return machine

@@ -80,7 +80,7 @@ func (o *Observer) compare(ctx context.Context, s state.Snapshot) *state.Compari
 		}
 	}
 
-	subject := o.subject(s).ForStatus()
+	subject := o.subject(s).WithRecentReads()
 	edited, err := readEditedTemplates(ctx, subject.Objects, s)
 	if err != nil && providers.IsInconclusive(err) {
 		return nil

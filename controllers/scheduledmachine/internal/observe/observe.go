@@ -83,7 +83,7 @@ func (o *Observer) Schedule(ctx context.Context, sm *v1alpha1.ScheduledMachine, 
 }
 
 // Machine replaces the objects of a snapshot with only the Machine. It reads the cache unless from is [state.Live].
-// A Machine of that name that the ScheduledMachine does not own becomes the NameConflict instead.
+// A Machine of that name that the ScheduledMachine neither controls nor can adopt becomes the NameConflict instead.
 func (o *Observer) Machine(ctx context.Context, s state.Snapshot, from state.Freshness) (state.Snapshot, error) {
 	reader := client.Reader(o.Objects.Client)
 	if from == state.Live {
@@ -155,10 +155,11 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		case state.LacksRequiredVersion(machine):
 			s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
 		case state.NeverHadHost(machine):
-			s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).ForStatus()) // After an error, the Machine is kept.
+			s.Creation.Version, _ = o.preflight.MachineVersion(ctx, o.subject(s).WithRecentReads()) // After an error, the Machine is kept.
 		}
 	}
 
+	// An outdated Machine is spared if its provider is already booting a host that the Machine does not show yet.
 	isWanted := s.Want == schedule.On && !state.IsDeleting(machine)
 	mayBeReplaced := isWanted && s.ReadErr == nil
 	if mayBeReplaced && decide.IsOutdatedAndUnprovisioned(s) {
@@ -191,7 +192,7 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	}
 
 	s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
-	if s.ReadErr == nil && o.subject(s).HasSkewPolicyWait() {
+	if s.ReadErr == nil && o.subject(s).HasSkewPolicyWait() { // With other values of spec.versionSkewPolicy, a skew blocks nothing.
 		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
 	}
 	return s
@@ -216,6 +217,7 @@ func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Sn
 		return outdated, nil
 	}
 
+	// The cached client only shows which kinds and namespaces are readable. Concurrent confirmations share requests.
 	live := inputs.Live(o.Objects.Client, o.confirmations.Reader(o.Objects.APIReader))
 	in, err := inputs.Read(ctx, live, sm)
 	if err != nil {

@@ -84,8 +84,8 @@ func (s Subject) spec() v1alpha1.ScheduledMachineSpec {
 	return s.FromPool.Fill(s.ScheduledMachine.Spec)
 }
 
-// ForStatus returns the subject for a result that is only reported, and may therefore come from a recent read.
-func (s Subject) ForStatus() Subject {
+// WithRecentReads returns a subject whose reads may reuse a recent response, which saves requests while polling.
+func (s Subject) WithRecentReads() Subject {
 	s.Objects.Freshness = s.polling().freshness(s.Now)
 	return s
 }
@@ -122,7 +122,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 
 	compared := s
 	if last.isSuccess() && !last.hasFindings() { // Otherwise, the user may be waiting for the result of an edit or a repair.
-		compared = s.ForStatus()
+		compared = s.WithRecentReads()
 	}
 
 	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, compared))

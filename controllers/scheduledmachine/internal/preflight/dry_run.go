@@ -52,7 +52,7 @@ type dryRuns struct {
 
 func (r *Checker) newDryRuns(s Subject, next Builder, last *checkResult) *dryRuns {
 	if last.isSuccess() {
-		s = s.ForStatus()
+		s = s.WithRecentReads()
 	}
 	return &dryRuns{checker: r, subject: s, next: next, isRepeated: last.isSuccess()}
 }

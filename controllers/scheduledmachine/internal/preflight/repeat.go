@@ -95,7 +95,7 @@ type templateVersions = providers.Pair[string]
 
 // hasSameInputs reports whether the objects can still be built, and from the same templates.
 func (s Subject) hasSameInputs(ctx context.Context, checked templateVersions) bool {
-	objects := s.ForStatus().Objects
+	objects := s.WithRecentReads().Objects
 	for _, c := range s.Sources.All() {
 		_, template, err := objects.Build(ctx, s.ScheduledMachine, c)
 		if err != nil || providers.TemplateVersion(template) != checked.Get(c.Role) {

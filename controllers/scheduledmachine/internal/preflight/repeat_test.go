@@ -37,7 +37,7 @@ func TestPollsNoticeEachChangeInTimeWithFewReconciles(t *testing.T) {
 		var polls []time.Time
 		for s.Now.Before(s.NextWindow) {
 			// In the worst case, the object changes just after the oldest cached read that this poll still accepts.
-			changed := s.Now.Add(time.Nanosecond - s.ForStatus().Objects.Freshness.MaxAge)
+			changed := s.Now.Add(time.Nanosecond - s.WithRecentReads().Objects.Freshness.MaxAge)
 			deadline := changed.Add(10 * time.Minute)
 			if changed.Before(lastHour) {
 				deadline = instants.Earliest(changed.Add(time.Hour), lastHour.Add(10*time.Minute))

@@ -114,7 +114,7 @@ func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneSt
 // skippedChecks returns the preflight checks that the pool turns off. A template that cannot be read turns off none.
 func (s Subject) skippedChecks(ctx context.Context) []string {
 	return capi.SkippedChecks(s.FromPool.SkippedChecks, func() map[string]any {
-		_, template, _ := s.ForStatus().Objects.Build(ctx, s.ScheduledMachine, s.Sources.Bootstrap)
+		_, template, _ := s.WithRecentReads().Objects.Build(ctx, s.ScheduledMachine, s.Sources.Bootstrap)
 		return ptr.Deref(template, unstructured.Unstructured{}).Object
 	})
 }

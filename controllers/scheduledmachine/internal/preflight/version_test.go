@@ -176,7 +176,7 @@ func TestControlPlaneCacheReusesOnlyAStableStateForTheStatus(t *testing.T) {
 				start := time.Now()
 				for range 2 {
 					now := noon.Truncate(usualPolling.period).Add(time.Since(start))
-					_, _ = cache.get(t.Context(), Subject{Cluster: cluster("", nil), Now: now}.ForStatus(), func() (controlPlaneState, error) {
+					_, _ = cache.get(t.Context(), Subject{Cluster: cluster("", nil), Now: now}.WithRecentReads(), func() (controlPlaneState, error) {
 						reads++
 						return row.state, row.err
 					})

@@ -85,9 +85,9 @@ func isMachineReady(s state.Snapshot) bool {
 	return ready != nil && ready.Status == metav1.ConditionTrue
 }
 
-// reportRestoredHost repeats the new MachineReady condition in NodeLeftBehind while it is about a restored host. At other
+// setLeftBehindIfHostRestored repeats the new MachineReady condition in NodeLeftBehind while it is about a restored host. At other
 // times, the nodetaints controller owns NodeLeftBehind.
-func (b *builder) reportRestoredHost(machineReady metav1.Condition) {
+func (b *builder) setLeftBehindIfHostRestored(machineReady metav1.Condition) {
 	wasReported := conditions.GetReason(b.ScheduledMachine, v1alpha1.MachineReadyCondition) == v1alpha1.NodeWithoutMachineReason
 	switch {
 	case machineReady.Reason == v1alpha1.NodeWithoutMachineReason:

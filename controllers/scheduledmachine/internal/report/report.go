@@ -92,7 +92,7 @@ func Compute(in Input) Report {
 // computeStatus fills in the status of b.updated, and notes in b.refreshAt when the passing of time will change it.
 func (b *builder) computeStatus() {
 	measured := measureOutcome(b.Snapshot)
-	b.scheduleRefresh(b.RequeueAt(outcome.NextDeadline(measured)))
+	b.scheduleRefresh(b.RequeueAt(outcome.NextDeadline(measured))) // RequeueAt only converts real time to the clock of b.Now.
 	b.scheduleRefresh(b.Now.Add(b.Findings.Explanation.RecheckAfter))
 
 	st := &b.updated.Status
@@ -101,7 +101,7 @@ func (b *builder) computeStatus() {
 	st.LastFailedWindow = b.lastFailedWindow(measured)
 	st.NodeUsableTime = nodeUsableTime(b.Snapshot)
 	st.Phase = b.phase()
-	b.describeSchedule()
+	b.setScheduleFields()
 	b.setReferences()
 
 	// Delete ObjectsValid first, so that it gets the transition time of the preflight check. Without a result for the
@@ -111,7 +111,7 @@ func (b *builder) computeStatus() {
 	status.SetOrDelete(b.updated, v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
 	b.setMachineUpToDate()
 	machineReady := b.machineReadyCondition(measured)
-	b.reportRestoredHost(machineReady)
+	b.setLeftBehindIfHostRestored(machineReady)
 	status.Set(b.updated, machineReady)
 
 	// Ready and Stalled summarize everything above.
@@ -127,6 +127,7 @@ func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, 
 }
 
 // phase returns status.phase. The cases are in order of precedence, so a problem hides even a running Machine.
+// b.problem is the error or obstacle of a step in this reconcile. A Machine that is only not Ready is still Active.
 func (b *builder) phase() v1alpha1.Phase {
 	hasRunningMachine := b.Machine != nil && !state.IsDeleting(b.Machine)
 	isOffWithSpecErrors := b.Want == schedule.Off && len(b.SpecErrors) > 0

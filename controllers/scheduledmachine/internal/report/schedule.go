@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// describeSchedule sets the fields and conditions that depend only on the schedule.
-func (b *builder) describeSchedule() {
+// setScheduleFields sets the fields and conditions that depend only on the schedule.
+func (b *builder) setScheduleFields() {
 	st := &b.updated.Status
 	st.InSchedule = ptr.To(b.Active)
 	st.NextActivation = timeOrNil(b.NextActivation)

@@ -31,24 +31,24 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-func TestDescribeScheduleAnnouncesANextSizeOnlyWhileTheScheduleIsInEffect(t *testing.T) {
+func TestSetScheduleFieldsAnnouncesANextSizeOnlyWhileTheScheduleIsInEffect(t *testing.T) {
 	next := metav1.NewTime(Noon)
 	for reason, want := range map[string]metav1.Time{v1alpha1.OutOfWindowReason: next, v1alpha1.KillSwitchReason: {}, v1alpha1.DisabledReason: {}} {
 		sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{NextChange: &next, NextActivation: &next, NextSizeTime: next}}
 		s := builderFor(state.Snapshot{ScheduledMachine: sm, Schedule: state.Schedule{Reason: reason, NextActivation: Noon}}, decide.Step{}, nil)
-		s.describeSchedule()
+		s.setScheduleFields()
 		NewWithT(t).Expect(s.updated.Status.NextSizeTime).To(Equal(want), reason)
 	}
 }
 
-func TestDescribeScheduleRequeuesWhenAnOverrideExpires(t *testing.T) {
+func TestSetScheduleFieldsRequeuesWhenAnOverrideExpires(t *testing.T) {
 	const why = "the expiry need not be a transition"
 	g := NewWithT(t)
 	end := Noon.Add(time.Second)
 	refreshWith := func(in inputs.Objects) time.Time {
 		s := builderFor(NewSnapshot(schedule.On), decide.Step{}, nil)
 		s.Inputs = in
-		s.describeSchedule()
+		s.setScheduleFields()
 		return s.refreshAt
 	}
 	g.Expect(refreshWith(inputs.Objects{Override: OverrideUntil(end)})).To(BeTemporally("==", end), why)
