@@ -79,7 +79,8 @@ type Reconciler struct {
 }
 
 // Reconcile evaluates one Node and adds or removes the startup taint if needed.
-// The agent normally removes the taint. The guard removes it only if the DaemonSet no longer targets the Node.
+// The agent normally removes the taint. The guard removes only a taint that it added, and only if the DaemonSet no
+// longer targets the Node.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
@@ -91,7 +92,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	if d.AddReason != "" || d.Remove {
-		// A standby replica writes only if the leader is late in tainting a new or rebooted Node.
+		// A standby replica writes only if the leader is late in tainting a new or rebooted Node. For any other
+		// write, standbyWait never reaches zero.
 		remaining := standbyWait(d, in.Now)
 		if remaining > 0 && !r.isLeader() {
 			return ctrl.Result{RequeueAfter: remaining}, nil

@@ -66,7 +66,7 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 	}
 
 	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)
-	if err != nil || !f.hasWork() {
+	if err != nil || !f.hasWork() { // Removing the finalizer counts as work too.
 		return f, err
 	}
 
@@ -85,7 +85,8 @@ func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon)
 
 // buildFleet sorts the Clusters of the AetherAddon's namespace into those that it manages, those that it selects but
 // another AetherAddon manages, and those that it has to release.
-// patchErr is the error from rendering spec.patches. If it is set, updates are suspended, but removals continue.
+// patchErr is the error from rendering spec.patches. If it is set, updates are suspended, but removals and
+// takeovers continue.
 func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon *v1alpha1.AetherAddon, patchErr error) (*fleet, error) {
 	var (
 		installations v1alpha1.AetherInstallationList
@@ -107,8 +108,9 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	claims := r.buildClaims(addons.Items)
 	if !addon.DeletionTimestamp.IsZero() {
 		// No uninstall starts before this deadline, so that the user has time to create a replacement AetherAddon.
+		// It is zero once it has passed, and with deletionPolicy Orphan.
 		f.handoverDeadline = r.handoverDeadline(addon)
-		r.releaseAllClusters(f, claims, installations.Items, index.ByKey(clusters.Items))
+		r.planReleaseOfAll(f, claims, installations.Items, index.ByKey(clusters.Items))
 		return f, nil
 	}
 
@@ -151,9 +153,9 @@ func (r *Reconciler) buildFleet(ctx context.Context, reader client.Reader, addon
 	return f, nil
 }
 
-// releaseAllClusters decides for each Cluster of a deleted AetherAddon whether Aether is removed or
+// planReleaseOfAll decides for each Cluster of a deleted AetherAddon whether Aether is removed or
 // another AetherAddon takes the Cluster over. It only records the result in f.
-func (r *Reconciler) releaseAllClusters(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[client.ObjectKey]*clusterv1.Cluster) {
+func (r *Reconciler) planReleaseOfAll(f *fleet, claims claims, installations []v1alpha1.AetherInstallation, clusters map[client.ObjectKey]*clusterv1.Cluster) {
 	for i := range installations {
 		installation := &installations[i]
 		if installation.Spec.AddonName != f.addon.Name {

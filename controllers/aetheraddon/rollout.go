@@ -132,14 +132,14 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 	switch {
 	case installation != nil && installation.Spec.AddonName != desired.AddonName:
 		m.state = stateAwaitingTakeover // A takeover changes only the AetherInstallation, so it needs no connection.
-	case m.hasDesiredSpec() && m.becameReady():
+	case m.hasDesiredSpec() && m.becameReady(): // hasDesiredSpec is false for a terminating AetherInstallation.
 		m.state = stateUpToDate // Having been Ready once with this spec is enough. A later failure does not block the rollout.
 	case m.unavailableCause != "":
 		m.state = stateUnavailable
 	case m.hasDesiredSpec() || m.isRemoving():
 		m.state = stateInProgress // A terminating AetherInstallation is recreated after its uninstall.
 	case installation != nil && !m.becameReady():
-		m.state = stateSuperseded
+		m.state = stateSuperseded // The previous spec never became Ready, and the new one may fix that.
 	default:
 		m.state = stateAwaitingUpdate
 	}
@@ -174,7 +174,8 @@ func newLeavingMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherI
 	return m
 }
 
-// suspendUpdates keeps the Cluster out of the next batch. It is used while spec.patches is invalid.
+// suspendUpdates keeps the Cluster out of the next batch, except for a takeover. It is used while spec.patches is
+// invalid. An unfinished earlier change then counts toward maxClusters.
 func (m *member) suspendUpdates() {
 	switch m.state {
 	case stateSuperseded:

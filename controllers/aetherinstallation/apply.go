@@ -63,14 +63,15 @@ func applyStage(kind schema.GroupVersionKind) int {
 }
 
 // applyAndPrune applies the desired objects that are missing or differ, deletes the ApplySet members that
-// are no longer desired, and updates the inventory.
+// are no longer desired, and updates the inventory. It skips an object whose drift correction is backing off, and
+// keeps an obsolete member that is not only Aether's, such as one that Helm manages.
 func (r *Reconciler) applyAndPrune(ctx context.Context, s *scope, live client.Client, inv *inventory, desired []*unstructured.Unstructured) (err error) {
 	// The ApplySet parent ConfigMap must list the kinds of both the old and the new objects until pruning is done.
 	// Otherwise, a crash in between could leave old objects that are never pruned.
 	interim := parseParent(inv.parent)
 	final := newParent()
 	// If no agent has ever run, the record of the Nodes with the CNI plugin cannot have missed one.
-	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.hadAgents(inv)
+	interim.nodeRecordComplete = interim.nodeRecordComplete || !s.mayHaveHadAgents(inv)
 	final.nodeRecordComplete = interim.nodeRecordComplete
 
 	defer func() {
@@ -146,7 +147,8 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 
 	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
 	// The write corrects drift if the same manifest was applied before, and someone has changed or deleted the object.
-	// A digest covers the manifest and the set of fields that this controller owns, so another manager's edit changes it.
+	// A digest covers the manifest and the set of fields that this controller owns, so it changes if another
+	// field manager edits one of those fields.
 	untouched := previous != nil && inv.recordedDigest(id) == appliedDigest(previous)
 
 	// The canary Deployment, which tests new agents, is created only after the agents are rolled out. Creating
@@ -194,7 +196,7 @@ func removeMembers(ctx context.Context, live client.Client, objects map[string]c
 		}
 
 		if keep {
-			if err := releaseMember(ctx, live, o); err != nil {
+			if err := removeFromApplySet(ctx, live, o); err != nil {
 				return "", err
 			}
 			continue
@@ -223,9 +225,9 @@ func deleteObject(ctx context.Context, live client.Client, o client.Object, reas
 	return nil
 }
 
-// releaseMember removes an object from the ApplySet without deleting it. It keeps the other applied fields, such as the
+// removeFromApplySet removes an object from the ApplySet without deleting it. It keeps the other applied fields, such as the
 // Pod Security level of the Namespace, because the Pods of others may depend on them.
-func releaseMember(ctx context.Context, live client.Client, o client.Object) error {
+func removeFromApplySet(ctx context.Context, live client.Client, o client.Object) error {
 	name := displayName(o)
 	patch := fmt.Appendf(nil, `{"metadata": {"labels": {%q: null}, "annotations": {%q: null}}}`, memberLabel, v1alpha1.SourceHashAnnotation)
 	if err := live.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {

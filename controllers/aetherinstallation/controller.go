@@ -199,8 +199,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		currentRelease: installation.Spec.Release == r.Renderer.Release(),
 	}
 
-	paused, err := status.Paused(ctx, r.Client, s.cluster, installation)
-	if err != nil || paused {
+	// Paused also returns true if it has just written the Paused condition, which triggers another reconcile.
+	mustStop, err := status.Paused(ctx, r.Client, s.cluster, installation)
+	if err != nil || mustStop {
 		return ctrl.Result{}, err
 	}
 
@@ -269,6 +270,7 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		return updateStatus, err
 	}
 
+	// Without admission policies, Aether's RBAC roles would allow any change to a Node.
 	if err := r.checkAdmissionPolicyAPI(ctx, s); err != nil {
 		return updateStatus, err
 	}
@@ -344,7 +346,8 @@ func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 	return r.reportOtherRelease(ctx, s, inv)
 }
 
-// reportOtherRelease sets the conditions of a Cluster that the rollout of the current release has not reached.
+// reportOtherRelease sets the conditions of a Cluster that the rollout of the current release has not reached. Its
+// poll of the Nodes also updates the stored list of those that have the CNI plugin.
 func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inventory) error {
 	if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
 		return err

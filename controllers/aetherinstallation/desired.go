@@ -41,7 +41,8 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	desired = slices.Clone(rendered)
 	agents := indexOf(desired, agentsID)
 	guard := indexOf(desired, guardID)
-	// If the CNI directories have changed, the installer also removes Aether's files from the previous ones.
+	// If the CNI directories have changed, the installer also removes Aether's files from the previous ones. Except in
+	// an uninstall, that waits until all agents use the new directories, because an old agent would restore the files.
 	desired[agents] = aether.WithCleanupDirs(desired[agents], inv.cniDirsToClean(rendered, s.deleting))
 
 	if s.deleting {
@@ -61,6 +62,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	}
 
 	// A new version of the agents is tested with a canary Pod. The guard's annotation names the last verified version.
+	// The canary is created once enough new agents are Ready. It passes, and is left out again, as soon as it has started.
 	agentsHash := sourceHash(desired[agents])
 	verifiedHash := s.lastVerifiedHash(inv, agentsHash)
 	needsCanary := verifiedHash != agentsHash && inv.canRunCanary(agentsHash)

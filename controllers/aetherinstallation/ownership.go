@@ -111,7 +111,7 @@ func (s *scope) findConflict(ctx context.Context, live client.Reader, inv *inven
 		return fmt.Sprintf("%s is another Aether agent, which belongs to %s. %s", displayName(agents.foreign), owner, problem), err
 	}
 
-	if agents.own != nil || s.hadAgents(inv) {
+	if agents.own != nil || s.mayHaveHadAgents(inv) {
 		return "", nil // The installation exists, and its objects are adopted or restored.
 	}
 
@@ -199,12 +199,12 @@ func mustKeep(o client.Object, foreignAgent *appsv1.DaemonSet) bool {
 	case foreignAgent == nil:
 		return false
 	default:
-		return runsAs(foreignAgent, o) || otherManagers(o).Len() > 0 // The other agent may depend on it.
+		return runsAsServiceAccount(foreignAgent, o) || otherManagers(o).Len() > 0 // The other agent may depend on it.
 	}
 }
 
-// runsAs reports whether o is the ServiceAccount of a DaemonSet's Pods.
-func runsAs(ds *appsv1.DaemonSet, o client.Object) bool {
+// runsAsServiceAccount reports whether o is the ServiceAccount of a DaemonSet's Pods.
+func runsAsServiceAccount(ds *appsv1.DaemonSet, o client.Object) bool {
 	account := client.ObjectKey{Namespace: ds.Namespace, Name: ds.Spec.Template.Spec.ServiceAccountName}
 	return o.GetObjectKind().GroupVersionKind() == serviceAccountKind && client.ObjectKeyFromObject(o) == account
 }

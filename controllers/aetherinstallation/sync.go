@@ -122,7 +122,7 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 }
 
 // pollNodesAndCanary reads the state that the watch cache does not hold: which Nodes have an agent, and
-// whether the canary (test) Pod has started.
+// whether the canary (test) Pod has started. It also updates the stored list of Nodes with the CNI plugin.
 func (r *Reconciler) pollNodesAndCanary(ctx context.Context, s *scope, inv *inventory) error {
 	healthy := r.Clusters.GetHealthCheckingState(ctx, s.key).ConsecutiveFailures == 0
 	if err := r.refreshNodesIfDue(ctx, s, inv, healthy); err != nil || !healthy {
@@ -141,7 +141,7 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 
 	complete := syncResult{outcome: syncComplete, inventory: inv}
 	desired, inSync, err := s.compare(inv, rendered)
-	if err != nil || inSync || (s.deleting && !s.hadAgents(inv)) {
+	if err != nil || inSync || (s.deleting && !s.mayHaveHadAgents(inv)) {
 		return complete, err
 	}
 

@@ -249,8 +249,8 @@ func leftoverFiles(pods []corev1.Pod) []string {
 	return files
 }
 
-// hadAgents reports whether the agent DaemonSet may ever have existed. If it has not, the Nodes need no cleanup.
-func (s *scope) hadAgents(inv *inventory) bool {
+// mayHaveHadAgents reports whether the agent DaemonSet may ever have existed. If it has not, the Nodes need no cleanup.
+func (s *scope) mayHaveHadAgents(inv *inventory) bool {
 	// Only the Namespace is created before the ApplySet parent ConfigMap. If other objects exist without that
 	// ConfigMap, the ConfigMap must have been deleted.
 	parentDeleted := inv.parent == nil && len(inv.members) > 1
@@ -281,7 +281,7 @@ func (r *Reconciler) deleteRemainingObjects(ctx context.Context, s *scope) (rema
 // deleteState deletes the objects that are not members of the ApplySet: those that the guard has created, and then the
 // ApplySet parent. A later installation would otherwise take their content for its own.
 func (s *scope) deleteState(ctx context.Context, live client.Client, inv *inventory) error {
-	if s.hadAgents(inv) {
+	if s.mayHaveHadAgents(inv) {
 		for _, kind := range []schema.GroupVersionKind{configMapKind, coordinationv1.SchemeGroupVersion.WithKind("Lease")} {
 			o, err := getMetadata(ctx, live, kind, client.ObjectKey{Namespace: agent.Namespace, Name: agent.GuardName})
 			if o != nil {

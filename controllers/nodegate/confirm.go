@@ -39,9 +39,17 @@ var errOutdated = errors.New("the cached objects are outdated")
 // request or watch prevents the confirmation. A gate that cannot read would otherwise hold the Node forever.
 func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
-		err := w.confirm(ctx, change)                                         // An addition, and a release in PhaseExpired, need no evidence.
+		// A release in PhaseExpired is due to the deadline, and relies on no agent or DaemonSet.
+		needsEvidence := change.decision.Remove && change.decision.Phase != gate.PhaseExpired
+		if !needsEvidence {
+			confirmed = append(confirmed, change)
+			continue
+		}
+
+		err := w.confirmRelease(ctx, change)
 		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that only lags catches up soon.
 		cannotConfirm := err != nil && !awaitsWatch
+		// This wait starts again when the Node reboots or becomes reachable again.
 		change.isUnconfirmed = cannotConfirm && wasGatedForWholeDeadline(change.in)
 		if err == nil || change.isUnconfirmed {
 			confirmed = append(confirmed, change)
@@ -64,20 +72,18 @@ func wasGatedForWholeDeadline(in gate.Input) bool {
 	return gatedInThisBoot >= in.Deadline()
 }
 
-// confirm returns an error if a change releases a Node because of cached objects that may be outdated. A watch can lag
-// without reporting an error, so confirm queries the API server. If the Node is released because its agents are Ready,
+// confirmRelease returns an error if the removal of a taint relies on cached objects that may be outdated. A watch can
+// lag without reporting an error, so it queries the API server. If the Node is released because its agents are Ready,
 // it reads their Pods. If the gate does not apply to the Node or its taint is not tolerated, it reads the DaemonSets.
-func (w *gatedCluster) confirm(ctx context.Context, c taintChange) error {
+func (w *gatedCluster) confirmRelease(ctx context.Context, c taintChange) error {
 	switch {
-	case !c.decision.Remove || c.decision.Phase == gate.PhaseExpired:
-		return nil // Only a removal needs evidence, and one at the deadline relies on none.
 	case c.decision.Phase == gate.PhaseAgentReady:
 		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
 	case c.hasFailingWatch:
 		return errOutdated // This release can also depend on cached objects that are not read again, such as Pods.
 	case c.decision.Phase == gate.PhaseNotTolerated:
 		return w.withClient(ctx, func(live client.Client) error { return confirmNotTolerated(ctx, live, c) })
-	default:
+	default: // PhaseNotEligible: the gate does not apply to the Node.
 		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
 	}
 }

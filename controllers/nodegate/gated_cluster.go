@@ -161,7 +161,7 @@ func (w *gatedCluster) refresh() {
 	}
 
 	// Turn off each gate whose taint would block a Pod that is needed to remove it.
-	checkTolerations(withAether(w.gates, daemonSets), w.conn.managerPod)
+	markNotTolerated(withAether(w.gates, daemonSets), w.conn.managerPod)
 	w.updateWatches()
 	for _, g := range w.gates {
 		g.synced = w.conn.hasSynced(g)

@@ -39,10 +39,10 @@ func withAether(gates []*runningGate, all []*appsv1.DaemonSet) []*runningGate {
 	return gates
 }
 
-// checkTolerations sets notTolerated for each gate whose taint would block a Pod that is needed to remove it.
+// markNotTolerated sets notTolerated for each gate whose taint would block a Pod that is needed to remove it.
 // If gates block each other's DaemonSets, the newest of them yields. managerPod is nil unless the manager runs
 // in the same cluster.
-func checkTolerations(gates []*runningGate, managerPod *corev1.Pod) {
+func markNotTolerated(gates []*runningGate, managerPod *corev1.Pod) {
 	var tainting []*runningGate
 	for _, g := range gates {
 		g.notTolerated = ""

@@ -36,7 +36,7 @@ func tolerating(keys string) (spec corev1.PodSpec) {
 	return spec
 }
 
-func TestCheckTolerations(t *testing.T) {
+func TestMarkNotTolerated(t *testing.T) {
 	for _, row := range []struct {
 		name string
 		// tolerated has one entry for each of the gates a, b and c: the taint keys that the gate's DaemonSet tolerates.
@@ -65,7 +65,7 @@ func TestCheckTolerations(t *testing.T) {
 					object: &v1alpha1.NodeGate{ObjectMeta: ds.ObjectMeta}, policy: gate.Policy{Key: gate.Key(ds.Name)}, daemonSets: []requiredDaemonSet{{DaemonSet: ds}},
 				})
 			}
-			checkTolerations(gates, row.manager)
+			markNotTolerated(gates, row.manager)
 			for i, running := range gates {
 				if i == len(gates)-1 && row.want != "" {
 					g.Expect(running.notTolerated).To(HavePrefix(row.want))

@@ -48,7 +48,7 @@ func NeedsAetherTaint(ds *appsv1.DaemonSet, pods []corev1.Pod, node *corev1.Node
 	}
 
 	lasting := withoutTaints(node, func(t corev1.Taint) bool { return mayBeTemporary(node, t) })
-	return ShouldRunAgent(ds, lasting)
+	return ShouldRunAgent(ds, lasting) // This is also false if the DaemonSet does not tolerate Aether's taint.
 }
 
 // UninstallsAether reports whether a Pod of Aether's DaemonSet runs the uninstaller instead of the agent.

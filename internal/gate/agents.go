@@ -36,7 +36,7 @@ import (
 // Aether's startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
 // is included because a DaemonSet that does not tolerate it could never start the agent that removes it.
 func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
-	return runsOn(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
+	return wouldRunWithTaints(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
 }
 
 // WaitsFor reports whether a NodeGate with this key waits for the agent on the Node: its Pod is bound to the Node, or
@@ -53,7 +53,7 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 		return mayBeTemporary(node, t) || t.Key == TaintKey
 	}
 	obstacles := slices.DeleteFunc(slices.Clone(node.Spec.Taints), onlyDelaysPod)
-	return runsOn(a.DaemonSet, node, obstacles)
+	return wouldRunWithTaints(a.DaemonSet, node, obstacles)
 }
 
 // KeySuffix is the end of the taint key of every gate.
@@ -105,8 +105,8 @@ func AffectsCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
 	return reported || object.Selects(&g.Spec.ClusterSelector, cluster)
 }
 
-// runsOn reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
-func runsOn(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool {
+// wouldRunWithTaints reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
+func wouldRunWithTaints(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool {
 	pod := &corev1.Pod{Spec: ds.Spec.Template.Spec}
 	if pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
 		return false

@@ -103,8 +103,8 @@ type Decision struct {
 	State NodeState
 }
 
-// Decide determines whether to add or remove a Node's startup taint. The first matching case sets the phase.
-// The caller writes the taint, and stores the returned state for the next call.
+// Decide determines whether to add or remove a Node's startup taint. The caller writes the taint, and stores the
+// returned state for the next call.
 //
 // AgentRemovesTaint is true for Aether's guard and false for a NodeGate. Only a NodeGate has a deadline.
 func Decide(in Input) Decision {
@@ -114,49 +114,8 @@ func Decide(in Input) Decision {
 		in.trackWait(&d.State, agents)
 	}
 
-	remaining := in.graceEnd(d.State).Sub(in.Now)
-	switch {
-	case in.NotTolerated:
-		// The taint would block a Pod that is needed to remove it: an agent, another gate's agent or the manager.
-		d.Phase = PhaseNotTolerated
-	case !d.State.Eligible:
-		d.Phase = PhaseNotEligible
-	case d.State.AgentReady:
-		d.Phase = PhaseAgentReady
-	case in.ClusterOutage:
-		// No Node has had a Ready agent for OutageDelay, so the guard assumes a cluster-wide fault and stops tainting.
-		d.Phase = PhaseClusterOutage
-		d.RequeueAfter = RecheckInterval
-	case d.State.Startup.expired:
-		d.Phase = PhaseExpired
-	case !in.Held && in.wasInUseBefore(d.State, agents):
-		// The Node was in use before the gate or the agent was installed. Do not taint it until it has had a Ready
-		// agent, so that an installation cannot take a working Node out of service. A Node that holdUntilTainted still
-		// holds has not been in use.
-		d.Phase = PhaseNeverReady
-		d.RequeueAfter = max(remaining, 0)
-	case in.ColdStart:
-		// No Node is Ready, and the taint could block an operator that the agent needs.
-		d.Phase = PhaseColdStart
-		d.RequeueAfter = RecheckInterval
-	case in.needsStartupTaint(d):
-		d.Phase = PhaseStarting
-		d.AddReason = d.State.Startup.Reason
-	case !d.down: // A Ready status predates the last boot, or is too recent.
-		d.Phase = PhaseStarting
-	case HasNotReadyTaint(in.Node):
-		// The taint of Kubernetes already keeps Pods off the Node.
-		d.Phase = PhaseNodeNotReady
-	case remaining > 0:
-		d.Phase = PhaseMissing
-		d.RequeueAfter = remaining
-	case in.Counts.GatedNodes >= in.Limit(in.Counts.Nodes):
-		d.Phase = PhaseLimitReached
-		d.RequeueAfter = RecheckInterval
-	default:
-		d.Phase = PhaseMissing
-		d.AddReason = ReasonAgentMissing
-	}
+	graceLeft := in.graceEnd(d.State).Sub(in.Now)
+	in.choosePhase(&d, agents, graceLeft)
 
 	if in.Key.Tainted(in.Node) {
 		d.AddReason = ""
@@ -168,6 +127,60 @@ func Decide(in Input) Decision {
 	if d.AddReason == "" {
 		d.RequeueAfter = Sooner(d.RequeueAfter, in.untilNextChange(d))
 	}
+	in.markHeldOpen(&d, graceLeft)
+	return d
+}
+
+// choosePhase sets the phase of the first matching case. It sets AddReason and RequeueAfter as for an untainted Node,
+// and Decide replaces them for a tainted one. graceLeft is the time until the grace period ends.
+func (in Input) choosePhase(d *Decision, agents []Agent, graceLeft time.Duration) {
+	switch {
+	case in.NotTolerated:
+		// The taint would block a Pod that is needed to remove it: an agent, another gate's agent or the manager.
+		d.Phase = PhaseNotTolerated
+	case !d.State.Eligible: // The gate does not apply to the Node.
+		d.Phase = PhaseNotEligible
+	case d.State.AgentReady:
+		d.Phase = PhaseAgentReady
+	case in.ClusterOutage:
+		// No Node has had a Ready agent for OutageDelay, so the guard assumes a cluster-wide fault and stops tainting.
+		d.Phase = PhaseClusterOutage
+		d.RequeueAfter = RecheckInterval
+	case d.State.Startup.expired: // A NodeGate's deadline has passed, and the Node has not been ready since.
+		d.Phase = PhaseExpired
+	case !in.Held && in.wasInUseBeforeRequirement(d.State, agents):
+		// The Node was in use before the gate, an agent or a required condition was added, and has not passed since.
+		// Do not taint it, so that such an addition cannot take a working Node out of service. A Node that
+		// holdUntilTainted still holds has not been in use.
+		d.Phase = PhaseNeverReady
+		d.RequeueAfter = max(graceLeft, 0)
+	case in.ColdStart:
+		// No Node is Ready, and the taint could block an operator that the agent needs.
+		d.Phase = PhaseColdStart
+		d.RequeueAfter = RecheckInterval
+	case in.needsStartupTaint(*d):
+		d.Phase = PhaseStarting
+		d.AddReason = d.State.Startup.Reason
+	case !d.down: // A Ready status predates the last boot, or is too recent.
+		d.Phase = PhaseStarting
+	case HasNotReadyTaint(in.Node):
+		// The taint of Kubernetes already keeps Pods off the Node.
+		d.Phase = PhaseNodeNotReady
+	case graceLeft > 0:
+		d.Phase = PhaseMissing
+		d.RequeueAfter = graceLeft
+	case in.Counts.GatedNodes >= in.Limit(in.Counts.Nodes):
+		d.Phase = PhaseLimitReached
+		d.RequeueAfter = RecheckInterval
+	default:
+		d.Phase = PhaseMissing
+		d.AddReason = ReasonAgentMissing
+	}
+}
+
+// markHeldOpen records why an untainted Node accepts Pods although it lacks an agent or a condition. The guard and
+// NodeGates report that in an Event. EventEmitted is carried over, so that they do not repeat it.
+func (in Input) markHeldOpen(d *Decision, graceLeft time.Duration) {
 	// A Node that was released at its deadline accepts Pods without an agent, unless it is unreachable.
 	if d.Phase == PhaseExpired && !IsUnreachable(in.Node) {
 		d.State.HeldOpenBy = d.Phase
@@ -177,19 +190,18 @@ func Decide(in Input) Decision {
 	// In these phases, a Node whose agent is missing stays untainted. It counts as held open after its grace period.
 	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseClusterOutage, PhaseNeverReady, PhaseLimitReached}, d.Phase)
 	if exempt && !d.State.MissingSince.IsZero() {
-		if remaining > 0 {
-			d.RequeueAfter = Sooner(d.RequeueAfter, remaining)
+		if graceLeft > 0 {
+			d.RequeueAfter = Sooner(d.RequeueAfter, graceLeft)
 		} else {
 			d.State.HeldOpenBy = d.Phase
 			d.State.EventEmitted = in.State.EventEmitted
 		}
 	}
-	return d
 }
 
-// wasInUseBefore reports whether the Node ran before the gate or one of its requirements was added, and has not been
-// ready since.
-func (in Input) wasInUseBefore(s NodeState, agents []Agent) bool {
+// wasInUseBeforeRequirement reports whether the Node ran before the gate or one of its requirements was added, and has not
+// been ready since.
+func (in Input) wasInUseBeforeRequirement(s NodeState, agents []Agent) bool {
 	if !s.EverReady && in.Predates(agents) {
 		return true
 	}
@@ -208,7 +220,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 	case in.Held:
 		return true // holdUntilTainted has kept Pods off the Node since it registered.
 	case startup.finished:
-		return false
+		return false // The start is over, so a failure gets the grace period.
 	default:
 		// A start that nobody observed may have ended long ago, so a Ready status of unknown age is no reason to take
 		// the Node out of service.

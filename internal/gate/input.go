@@ -144,6 +144,7 @@ func (in Input) collectEvidence(agents []Agent) (d Decision) {
 	s.Eligible = in.Applies(in.Node, agents)
 	if s.Eligible {
 		d.UnmetConditions, d.down = in.unmetConditions()
+		// A Node that spec.nodeSelector matches waits even if none of the DaemonSets targets it yet.
 		d.Untargeted = len(agents) == 0 && !in.ConditionsOnly
 	} else {
 		agents = nil

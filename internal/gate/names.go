@@ -29,7 +29,8 @@ func NewNames(names ...string) Names {
 	return Names(strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), ","))
 }
 
-// isSubsetOf is used to compare the lasting taints of two Nodes, and a gate's requirements with those a Node has met.
+// isSubsetOf reports whether other contains every name of n. Callers compare the lasting taints of two Nodes, and a
+// gate's requirements with those that a Node has met.
 func (n Names) isSubsetOf(other Names) bool {
 	if n == "" || n == other {
 		return true

@@ -27,8 +27,8 @@ import (
 
 // placement holds the facts that determine which Pods a Node can accept.
 type placement struct {
-	// closed is true if the Node is unreachable, cordoned or shutting down.
-	closed        bool
+	// unavailable is true if the Node is unreachable, cordoned or shutting down.
+	unavailable   bool
 	lastingTaints Names
 }
 
@@ -39,10 +39,10 @@ func placementOf(node *corev1.Node) placement {
 		names = append(names, t.ToString())
 	}
 
-	closing := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint })
-	refusesPods := closing || node.Spec.Unschedulable
+	shuttingDown := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint })
+	refusesPods := shuttingDown || node.Spec.Unschedulable
 	return placement{
-		closed:        refusesPods || IsUnreachable(node),
+		unavailable:   refusesPods || IsUnreachable(node),
 		lastingTaints: NewNames(names...),
 	}
 }
@@ -52,7 +52,7 @@ type peerCounts map[Names]int
 
 // add includes a Node in the counts if delta is 1, and removes it if delta is -1.
 func (c peerCounts) add(s NodeState, delta int) {
-	acceptsPods := !s.nodeNotReady && !s.closed
+	acceptsPods := !s.nodeNotReady && !s.unavailable
 	if !s.AgentReady || !acceptsPods {
 		return
 	}

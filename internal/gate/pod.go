@@ -175,6 +175,7 @@ func containerFailure(c *corev1.ContainerStatus) string {
 	case waiting.Message != "" && waiting.Reason != "CrashLoopBackOff":
 		return fmt.Sprintf("container %s: %s: %s", c.Name, waiting.Reason, waiting.Message)
 	case terminated != nil && terminated.ExitCode != 0:
+		// This includes CrashLoopBackOff, whose own message does not give the cause.
 		return terminationMessage(c.Name, terminated)
 	}
 	return ""

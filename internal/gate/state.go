@@ -271,7 +271,7 @@ func (s *NodeState) ForgetTaint() {
 }
 
 // Summarize returns the Node counts. For the guard, it also returns whether the whole cluster has been without a
-// Ready agent for OutageDelay or longer.
+// Ready agent for OutageDelay or longer. The first call that finds all agents down starts that delay.
 func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOutage bool) {
 	store.mu.Lock()
 	defer store.mu.Unlock()

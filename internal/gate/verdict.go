@@ -64,7 +64,8 @@ func IsInitializing(node *corev1.Node) bool {
 
 // Judge returns a NodeGate's verdict on a Node. A Node that loses the taint without evidence, for example at its
 // deadline, has not passed. A rollout would otherwise replace one working Machine at each deadline.
-// However, an untainted Node passes if the gate requires nothing of it, or if it was in use before the requirement.
+// However, an initialized, untainted Node passes if the gate does not apply to it, is turned off by a missing
+// toleration, or got its requirement while the Node was in use.
 //
 // The verdict is reported in a condition of the Node's Machine. paused is true if the gate is paused and so removes
 // no taint.
@@ -82,7 +83,7 @@ func Judge(in Input, paused bool) Verdict {
 	case IsInitializing(in.Node):
 		// The Node may still get labels or taints that change whether the gate applies to it.
 		return Verdict{Pending, "The Node is being initialized"}
-	case satisfied || in.wasInUseBefore(d.State, in.eligibleAgents()):
+	case satisfied || in.wasInUseBeforeRequirement(d.State, in.eligibleAgents()):
 		return Verdict{Standing: Passed}
 	default:
 		return Verdict{Pending, fmt.Sprintf("The Node does not meet the requirements of NodeGate %s. Check the status of the NodeGate", in.Name)}

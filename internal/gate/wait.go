@@ -62,6 +62,7 @@ func (in Input) trackWait(s *NodeState, agents []Agent) {
 		s.readyWith = in.Requirements
 	}
 
+	// Count the gate itself and each of its DaemonSets. hasBecomeTargeted looks for an increase.
 	s.targetedBy = 0
 	if s.Eligible {
 		s.targetedBy = 1 + len(agents)
