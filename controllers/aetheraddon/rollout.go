@@ -140,7 +140,7 @@ func newMember(cluster *clusterv1.Cluster, installation *v1alpha1.AetherInstalla
 		m.state = stateInProgress // A terminating AetherInstallation is recreated after its uninstall.
 	case installation != nil && !m.becameReady():
 		m.state = stateSuperseded // The previous spec never became Ready, and the new one may fix that.
-	default:
+	default: // The Cluster has no installation yet, or one that became Ready with an earlier spec.
 		m.state = stateAwaitingUpdate
 	}
 	return m
@@ -290,7 +290,7 @@ func (m *member) describeProgress(q *quoter) string {
 		return fmt.Sprintf("%s (not Ready since %s: %s)", m.cluster.Name, ready.LastTransitionTime.UTC().Format(time.RFC3339), q.quote(ready.Message))
 	case m.leaving || m.isRemoving():
 		return fmt.Sprintf("%s (Aether is being removed)", m.cluster.Name)
-	default:
+	default: // Ready is missing, or does not describe the current spec.
 		return fmt.Sprintf("%s (its AetherInstallation has not reported a status yet)", m.cluster.Name)
 	}
 }

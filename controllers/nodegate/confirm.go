@@ -82,15 +82,15 @@ func (w *gatedCluster) confirmRelease(ctx context.Context, c taintChange) error 
 	case c.hasFailingWatch:
 		return errOutdated // This release can also depend on cached objects that are not read again, such as Pods.
 	case c.decision.Phase == gate.PhaseNotTolerated:
-		return w.withClient(ctx, func(live client.Client) error { return confirmNotTolerated(ctx, live, c) })
+		return w.withClient(ctx, func(live client.Client) error { return confirmNoDaemonSetChanged(ctx, live, c) })
 	default: // PhaseNotEligible: the gate does not apply to the Node.
 		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
 	}
 }
 
-// confirmNotTolerated returns errOutdated if a DaemonSet has been edited or deleted since it was cached. It checks
+// confirmNoDaemonSetChanged returns errOutdated if a DaemonSet has been edited or deleted since it was cached. It checks
 // the whole cluster, because the blocked DaemonSet can belong to another gate or to Aether.
-func confirmNotTolerated(ctx context.Context, live client.Reader, c taintChange) error {
+func confirmNoDaemonSetChanged(ctx context.Context, live client.Reader, c taintChange) error {
 	list := &appsv1.DaemonSetList{}
 	if err := live.List(ctx, list); err != nil {
 		return fmt.Errorf("reading the DaemonSets: %w", err)

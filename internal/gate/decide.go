@@ -172,7 +172,7 @@ func (in Input) choosePhase(d *Decision, agents []Agent, graceLeft time.Duration
 	case in.Counts.GatedNodes >= in.Limit(in.Counts.Nodes):
 		d.Phase = PhaseLimitReached
 		d.RequeueAfter = RecheckInterval
-	default:
+	default: // The grace period has ended, and the limit allows another gated Node.
 		d.Phase = PhaseMissing
 		d.AddReason = ReasonAgentMissing
 	}
@@ -251,7 +251,7 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 		return remaining == 0, remaining
 	case PhaseNotTolerated, PhaseAgentReady, PhaseExpired:
 		return true, 0
-	default:
+	default: // The taint stays, even in a phase that would not have added it.
 		return false, Sooner(RecheckInterval, in.untilNextChange(d))
 	}
 }

@@ -97,7 +97,7 @@ func (a Agent) Explain() (pod, message string) {
 		message = "is Ready, but the CSINode does not list the driver " + a.MissingCSIDriver
 	case a.MinReady > 0:
 		message = fmt.Sprintf("has not been Ready for %s (minReadySeconds) since the Node started", a.MinReady)
-	default:
+	default: // The Pod's Ready status is from an earlier boot.
 		message = "has not become Ready since the Node started"
 	}
 

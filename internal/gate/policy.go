@@ -78,6 +78,8 @@ func NodeGatePolicy(g *v1alpha1.NodeGate) (p Policy, err error) {
 		Conditions:     g.Spec.NodeConditions,
 		ConditionsOnly: len(g.Spec.DaemonSets) == 0 && len(g.Spec.NodeConditions) > 0,
 	}
+
+	// Without a selector, the gate applies to the Nodes of its DaemonSets, or to all Nodes if it has only conditions.
 	if g.Spec.NodeSelector != nil {
 		p.NodeSelector, err = metav1.LabelSelectorAsSelector(g.Spec.NodeSelector)
 	}

@@ -85,7 +85,7 @@ func Judge(in Input, paused bool) Verdict {
 		return Verdict{Pending, "The Node is being initialized"}
 	case satisfied || in.wasInUseBeforeRequirement(d.State, in.eligibleAgents()):
 		return Verdict{Standing: Passed}
-	default:
+	default: // The taint has yet to be added, is withheld, or was removed without evidence.
 		return Verdict{Pending, fmt.Sprintf("The Node does not meet the requirements of NodeGate %s. Check the status of the NodeGate", in.Name)}
 	}
 }

@@ -56,7 +56,7 @@ func (d *Declaration) reportUnwritten(node *corev1.Node, plan taints.Plan) {
 		// Taints are not reconciled during the grace period, so the last reported status stays.
 	case frozen && !plan.Empty():
 		d.observeNode(node, plan) // The needed taint changes are skipped, so NodeTainted must not become True.
-	default:
+	default: // No change is needed, the Node is being deleted, or a repeatedly removed taint waits for its backoff.
 		d.reportNode(node, plan)
 	}
 }

@@ -163,7 +163,7 @@ func (d *Declaration) holdCause() string {
 			return fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(d.pendingGates, ", "))
 		}
 		return "Check that the Machine's spec.taints does not list the startup taint with propagation Always, which prevents its removal"
-	default:
+	default: // NodeTainted already explains why a declared taint is missing.
 		return message
 	}
 }

@@ -171,8 +171,8 @@ func (k *Keeper) Keep(ctx context.Context, req reconcile.Request, d *Declaration
 
 	untilWarning := d.reportHold(time.Now())
 
-	// The shortest delay that is not zero wins, even over the backoff after an error. The waits for NodeGates and for
-	// repeatedly removed taints can be very short, so they apply only without an error.
+	// The shortest delay that is not zero wins. With [requeue.Build], it also applies after an error. The waits for
+	// NodeGates and for repeatedly removed taints can be very short, so they apply only without an error.
 	requeueWithin := func(delay time.Duration) {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay})
 	}

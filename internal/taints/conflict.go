@@ -110,7 +110,7 @@ func (c Conflict) String() string {
 			remedy = StartupKeyAdvice
 		}
 		return fmt.Sprintf("Another user or controller keeps removing the taint %s, so 5-Spot restores it with a growing delay. %s", name, remedy)
-	default:
+	default: // HeldByOther
 		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller set it to %q", name, c.Declared, c.Present)
 	}
 }

@@ -82,7 +82,7 @@ func decideSize(in Input) Decision {
 		d.Released = true // This is the deprecated name of Unscheduled.
 	case c.unsettled: // An edit is settling, but the size need not wait for it.
 		d.State = c.follow(current)
-	default:
+	default: // The ordinary case: the schedules are valid, and no edit is unsettled.
 		d.State = c.settle(c.follow(current))
 	}
 

@@ -23,9 +23,11 @@ limitations under the License.
 //   - A [Source] is one schedule of the pool. It asks for its inside size while it is active, and for its outside size
 //     at other times. A transition is the moment at which it opens or closes.
 //   - The own size is the size that the pool would have without schedules. It is saved while a schedule needs it back.
+//     It is lost if an update removes the pool's annotations during that time.
 //   - A schedule without an inside size hibernates the pool, which wakes with its own size. A schedule without an
 //     outside size is a peak, and only raises the pool.
 //   - A Booking is an additional window. The regular schedule is the schedule without its Bookings.
+//   - A user starts or stops a schedule with a ScheduleOverride, and resumes it by deleting the override.
 //   - The [Target] combines the valid and enabled schedules. The [Goal] adds the own size, which gives the wanted size.
 //   - The [State] is what the pool stores: its replicas, its bounds, the applied size, and the schedules that the
 //     manager has seen. The state that one decision returns is the input of the next one.

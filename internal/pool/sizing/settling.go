@@ -88,7 +88,8 @@ func readNews(stored State, goal Goal, in Input) (State, news) {
 	happened.requested = len(edits) == 0 && overrides.acceptsEdits(current.seen.Settling.Changed, target)
 
 	if hasStoredSchedules {
-		// During a Booking, a transition of the regular schedule acts like a start: it restores the minimum.
+		// During a Booking, a transition of the regular schedule acts like a user's start: a pool that someone has
+		// scaled below the wanted minimum returns to that minimum.
 		settles := current.seen.Settling.inProgress() && !happened.unsettled
 		passedUnstoredTransition := happened.unsettled && target.hasJustPassedBookedTransition(in.Now)
 		passedTransition := stored.seen.Next.hasPassed(in.Now) || passedUnstoredTransition

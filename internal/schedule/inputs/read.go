@@ -238,7 +238,7 @@ func (o Objects) haltState(invalid bool) *schedule.State {
 	case o.Cluster == nil:
 		return &schedule.State{Reason: v1alpha1.ClusterNotFoundReason, Message: fmt.Sprintf("There is no Cluster %s in namespace %s: create it, "+
 			"or recreate this ScheduledMachine in the Cluster's namespace. To correct spec.clusterName, you must also recreate it", spec.ClusterName, o.ScheduledMachine.Namespace)}
-	default:
+	default: // This is nil, unless the manager cannot read SharedSchedules or ScheduleOverrides.
 		return unreadableState(o.unreadable)
 	}
 }
