@@ -33,7 +33,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -83,10 +82,9 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 	}
 
 	var situations []explain.Situation
-	zoneOf := r.cachedTimezones(ctx)
-	clusters := r.Snapshot(namespace == "").management
+	cached := r.Snapshot(namespace == "")
 	for _, p := range pools {
-		schedules, err := matchingSchedules(ctx, clusters, candidates, p)
+		schedules, err := matchingSchedules(ctx, cached.management, candidates, p)
 		if err != nil {
 			return nil, err
 		}
@@ -95,7 +93,8 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 		}
 		described := &explain.Pool{
 			Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
-			Timezone: zoneOf(schedules[0]), Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
+			Timezone: cmp.Or(cached.sharedTimezone(ctx, schedules[0]), schedules[0].Spec.Schedule.Timezone),
+			Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
 		}
 		stored, _ := p.Taints() // The manager replaces an invalid annotation.
 		described.ScheduledTaints = stored.All()
@@ -154,19 +153,4 @@ func (r Reader) listOrWarn(ctx context.Context, kind schema.GroupVersionKind, na
 	}
 	r.warn("you may not list " + kind.Kind + "s, so Machines and Nodes of scheduled pools may be missing: ask for that RBAC permission")
 	return nil, nil
-}
-
-// cachedTimezones returns a function that finds the time zone of a ScheduledPool. It reads each SharedSchedule once.
-func (r Reader) cachedTimezones(ctx context.Context) func(*v1alpha1.ScheduledPool) string {
-	zones := map[client.ObjectKey]string{}
-	return func(sp *v1alpha1.ScheduledPool) string {
-		if sp.Spec.Schedule.Ref == nil {
-			return sp.Spec.Schedule.Timezone
-		}
-		key := schedule.ReferenceKey(*sp.Spec.Schedule.Ref, sp.Namespace)
-		if _, read := zones[key]; !read {
-			zones[key] = r.sharedTimezone(ctx, sp)
-		}
-		return cmp.Or(zones[key], sp.Spec.Schedule.Timezone)
-	}
 }

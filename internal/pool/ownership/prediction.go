@@ -40,19 +40,20 @@ type Conflict struct {
 // PredictConflict returns what the controller will report about other owners once the pool has the schedules
 // of the decision. It assumes that takeOver has its admission policy. cluster may be nil.
 func PredictConflict(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Conflict {
-	claims := claimsOf(p, cluster, d)
+	claims := ClaimsOf(p, cluster, d)
 	claims.TakenOver = d.TakesOver()
 	return claims.conflict()
 }
 
 // PredictConflictWithoutPolicy is like [PredictConflict] for a pool on which the admission policy has no effect.
 func PredictConflictWithoutPolicy(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Conflict {
-	claims := claimsOf(p, cluster, d)
+	claims := ClaimsOf(p, cluster, d)
 	claims.TakeOverPolicyMissing = d.TakesOver()
 	return claims.conflict()
 }
 
-func claimsOf(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Claims {
+// ClaimsOf returns the claims on the size of a pool that is not taken over. The Cluster may be nil.
+func ClaimsOf(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) Claims {
 	cluster = cmp.Or(cluster, &clusterv1.Cluster{})
 	return Claims{Cluster: cluster, Pool: p, Target: d.Target, Topology: TopologyOf(cluster, p), Owners: Of(p)}
 }

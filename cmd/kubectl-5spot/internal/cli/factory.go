@@ -22,17 +22,12 @@ import (
 	"fmt"
 
 	"github.com/spf13/pflag"
-	appsv1 "k8s.io/api/apps/v1"
-	coordinationv1 "k8s.io/api/coordination/v1"
-	"k8s.io/apimachinery/pkg/runtime"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 )
 
@@ -77,10 +72,7 @@ func (f Factory) ManagementClient(dryRun string) (client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	scheme := runtime.NewScheme()
-	kinds := runtime.NewSchemeBuilder(appsv1.AddToScheme, coordinationv1.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
-	utilruntime.Must(kinds.AddToScheme(scheme))
-	return client.New(cfg, client.Options{Scheme: scheme, DryRun: new(dryRun == DryRunServer)})
+	return client.New(cfg, client.Options{Scheme: kinds.NewScheme(), DryRun: new(dryRun == DryRunServer)})
 }
 
 // ManagementConfig returns the client configuration for the cluster that the kubectl flags select.

@@ -14,14 +14,18 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kinds lists the kinds that commands accept as arguments.
+// Package kinds lists the kinds that commands accept as arguments, and has the scheme of their clients.
 package kinds
 
 import (
+	"errors"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -56,3 +60,10 @@ var (
 
 // IsGroup reports whether the kind is one of [Groups].
 func IsGroup(kind schema.GroupVersionKind) bool { return slices.Contains(Groups, kind) }
+
+// NewScheme returns a scheme with the kinds of Kubernetes, Cluster API and this provider.
+func NewScheme() *runtime.Scheme {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	return scheme
+}

@@ -22,7 +22,6 @@ import (
 	"slices"
 	"time"
 
-	"golang.org/x/sync/errgroup"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -32,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -108,16 +108,11 @@ func (t *overrideTarget) readMembers(ctx context.Context, management live.Reader
 	var members []selection.Ref
 	members, t.importers, t.membersErr = scheduled.FindUsers(ctx, management, t.Ref.Key())
 	targets, errs := make([]overrideTarget, len(members)), make([]error, len(members))
-	var group errgroup.Group
-	group.SetLimit(maxConcurrentReads)
-	for i, ref := range members {
-		group.Go(func() error {
-			targets[i], errs[i] = findTarget(ctx, management, ref)
-			return errs[i]
-		})
-	}
+	parallel.Each(slices.All(members), maxConcurrentReads, func(i int, ref selection.Ref) {
+		targets[i], errs[i] = findTarget(ctx, management, ref)
+	})
 
-	t.membersErr = cmp.Or(group.Wait(), t.membersErr)
+	t.membersErr = cmp.Or(cmp.Or(errs...), t.membersErr)
 	for i := range targets {
 		if errs[i] == nil {
 			t.members = append(t.members, targets[i])

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
-func object(apiVersion, kind, fields string) client.Object {
+func newObject(apiVersion, kind, fields string) client.Object {
 	return parse(&unstructured.Unstructured{}, `{apiVersion: %s, kind: %s, %s}`, apiVersion, kind, fields)
 }
 
@@ -53,11 +53,11 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 	schedule := func(metadata string) client.Object { return parse(closed("a", "a", ""), `{metadata: %s}`, metadata) }
 	const byFlux = `{labels: {kustomize.toolkit.fluxcd.io/name: apps, kustomize.toolkit.fluxcd.io/namespace: flux-system}}`
 	kustomization := func(spec string) client.Object {
-		return object("kustomize.toolkit.fluxcd.io/v1", "Kustomization", `metadata: {namespace: flux-system, name: apps}, spec: `+spec)
+		return newObject("kustomize.toolkit.fluxcd.io/v1", "Kustomization", `metadata: {namespace: flux-system, name: apps}, spec: `+spec)
 	}
 	byArgo := schedule(`{annotations: {argocd.argoproj.io/tracking-id: "apps:5spot.finos.org/ScheduledPool:default/a"}}`)
 	application := func(policy string) client.Object {
-		return object("argoproj.io/v1alpha1", "Application", `metadata: {namespace: argocd, name: apps}, spec: {syncPolicy: `+policy+`}`)
+		return newObject("argoproj.io/v1alpha1", "Application", `metadata: {namespace: argocd, name: apps}, spec: {syncPolicy: `+policy+`}`)
 	}
 	sm, machine := runningMachine(reachable, "desk")
 	starting := with(machine.DeepCopy(), func(m *clusterv1.Machine) { m.Status = clusterv1.MachineStatus{} })

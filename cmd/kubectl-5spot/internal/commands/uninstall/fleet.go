@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 )
@@ -81,12 +82,9 @@ func items[T client.Object](ctx context.Context, l *lister, lists ...client.Obje
 			l.err = fmt.Errorf("listing all objects of kind %s: %w", strings.TrimSuffix(kindOf(list), "List"), err)
 			return nil
 		}
-		var found []T
-		l.err = meta.EachListItem(list, func(o runtime.Object) error {
-			found = append(found, o.(T))
-			return nil
-		})
-		all = append(all, sortedByKey(found)...)
+		for _, o := range sortedByKey(object.ItemsOf(list)) {
+			all = append(all, o.(T))
+		}
 	}
 	return all
 }

@@ -25,9 +25,9 @@ import (
 
 func TestUninstallEndsWithTheCommandOfTheInstaller(t *testing.T) {
 	inventory := func(namespace, name string) client.Object {
-		return object("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "metadata: {namespace: "+namespace+", name: "+name+"}")
+		return newObject("clusterctl.cluster.x-k8s.io/v1alpha3", "Provider", "metadata: {namespace: "+namespace+", name: "+name+"}")
 	}
-	operator := object("operator.cluster.x-k8s.io/v1alpha2", "AddonProvider", "metadata: {namespace: caap5spot-system, name: 5spot}")
+	operator := newObject("operator.cluster.x-k8s.io/v1alpha2", "AddonProvider", "metadata: {namespace: caap5spot-system, name: 5spot}")
 	byFlux := inventory("caap5spot-system", "addon-5spot")
 	byFlux.SetLabels(map[string]string{"kustomize.toolkit.fluxcd.io/name": "addons", "kustomize.toolkit.fluxcd.io/namespace": "flux-system"})
 	for want, objects := range map[string][]client.Object{

@@ -101,10 +101,8 @@ func planPool(cluster *clusterv1.Cluster, p pool.Pool, sources []sizing.Source) 
 
 	in := p.Input(sources, time.Now())
 	decision := sizing.Decide(in)
-	claims := ownership.Claims{
-		Cluster: cluster, Pool: p, Target: decision.Target,
-		Topology: ownership.TopologyOf(cluster, p), Owners: ownership.Of(p), TakenOver: in.State.TakenOver,
-	}
+	claims := ownership.ClaimsOf(p, cluster, decision)
+	claims.TakenOver = in.State.TakenOver
 
 	replicasArePinned := isLasting(claims.ReplicasPin())
 	boundsArePinned := isLasting(claims.BoundsPin())

@@ -28,13 +28,7 @@ import (
 	"io"
 	"time"
 
-	"k8s.io/apimachinery/pkg/runtime"
-	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
-	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // Options holds the choices of the user.
@@ -54,7 +48,7 @@ type Options struct {
 // Command is one run of the uninstall.
 type Command struct {
 	Options
-	// Management is a client without a cache that has the kinds of [NewScheme].
+	// Management is a client without a cache that has the kinds of kinds.NewScheme.
 	Management client.Client
 	// Connect returns a client for a workload cluster.
 	Connect func(ctx context.Context, cluster client.ObjectKey) (client.Client, error)
@@ -62,13 +56,6 @@ type Command struct {
 	Confirm func() error
 	// Out receives the plan and the progress.
 	Out io.Writer
-}
-
-// NewScheme returns the kinds that the uninstall reads as Go types.
-func NewScheme() *runtime.Scheme {
-	scheme := runtime.NewScheme()
-	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
-	return scheme
 }
 
 var errBlocked = errors.New("nothing was changed: fix the problems above, and run the command again")

@@ -55,6 +55,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -90,7 +91,7 @@ type world struct {
 var errInterrupted = errors.New("the connection was closed")
 
 var testScheme = func() *runtime.Scheme {
-	scheme := NewScheme()
+	scheme := kinds.NewScheme()
 	if err := errors.Join(apiextensionsv1.AddToScheme(scheme), bootstrapv1.AddToScheme(scheme)); err != nil {
 		panic(err)
 	}
