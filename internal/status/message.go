@@ -84,3 +84,11 @@ func JoinTruncated(all []string) string {
 	}
 	return fmt.Sprintf("%s and %d more", strings.Join(all[:limit], ", "), len(all)-limit)
 }
+
+// Count returns a number with a noun that has a regular plural, such as "1 Machine" or "2 Machines".
+func Count(n int32, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

@@ -73,11 +73,3 @@ func explainReady(summary string, ready *metav1.Condition, current bool) Answer 
 	a.addFact(ready.Message)
 	return a
 }
-
-// count returns a number with its noun, such as "1 pool" or "2 pools".
-func count(n int32, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}

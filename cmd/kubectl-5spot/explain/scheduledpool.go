@@ -34,6 +34,7 @@ import (
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -55,7 +56,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 		own.Message = ""
 	}
 
-	summary := fmt.Sprintf("%s matches %s.", subject, count(ptr.Deref(sp.Status.Pools, 0), "pool"))
+	summary := fmt.Sprintf("%s matches %s.", subject, status.Count(ptr.Deref(sp.Status.Pools, 0), "pool"))
 	a := explainReady(summary, &own, sp.Status.ObservedGeneration == sp.Generation)
 	if !a.mentions(active.Message) {
 		a.addReason(poolScheduleMessage(active))
@@ -156,12 +157,12 @@ func describeReports(p pool.Pool, schedules []*v1alpha1.ScheduledPool) (facts []
 func describeSavedSize(p pool.Pool, replicas int32, schedules []*v1alpha1.ScheduledPool) string {
 	hasInside := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool { return sp.Spec.Inside != nil })
 	if p.Replicas() < replicas && !hasInside {
-		return "It wakes with " + count(replicas, "Machine")
+		return "It wakes with " + status.Count(replicas, "Machine")
 	}
 	if p.Replicas() > replicas {
-		return "Its own size is " + count(replicas, "Machine") + ", but removing its schedules does not shrink it"
+		return "Its own size is " + status.Count(replicas, "Machine") + ", but removing its schedules does not shrink it"
 	}
-	return "Without a schedule, it returns to " + count(replicas, "Machine")
+	return "Without a schedule, it returns to " + status.Count(replicas, "Machine")
 }
 
 // describeFailedWindow returns the warning about the last window of a pool, or "" if that has not failed.

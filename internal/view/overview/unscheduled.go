@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // UnscheduledPool is a pool of workers that has no schedule.
@@ -88,10 +89,7 @@ func (t Totals) unscheduledHours() float64 { return float64(t.UnscheduledMachine
 // describeUnscheduled returns a line such as "3 pools with 5 Machines have no schedule: 840 machine-hours in 7 days."
 func (r *Report) describeUnscheduled() string {
 	t := r.Totals
-	machines := fmt.Sprintf("%d Machines", t.UnscheduledMachines)
-	if t.UnscheduledMachines == 1 {
-		machines = "1 Machine"
-	}
+	machines := status.Count(t.UnscheduledMachines, "Machine")
 
 	subject := fmt.Sprintf("%d pools with %s have", t.UnscheduledPools, machines)
 	if t.UnscheduledPools == 1 {
