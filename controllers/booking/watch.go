@@ -54,7 +54,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(ControllerName).
 		WithOptions(options).
-		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(requestFor)).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(workload.SameName)).
 		Watches(&clusterv1.Cluster{}, ownCluster).
 		Watches(&clusterv1.MachineDeployment{}, ownCluster).
 		Watches(&clusterv1.MachinePool{}, ownCluster).
@@ -65,10 +65,6 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Watches(&v1alpha1.SharedSchedule{}, allClusters, edited).
 		Watches(&v1alpha1.ScheduleOverride{}, allClusters, edited)
 	return r.Nodes.Build(watches, r, r.bookedClusterOf, options.MaxConcurrentReconciles)
-}
-
-func requestFor(_ context.Context, cluster client.Object) []reconcile.Request {
-	return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 }
 
 // ifBooked returns a request for a Cluster that has Bookings. Other Clusters cost no reconcile.

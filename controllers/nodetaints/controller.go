@@ -23,7 +23,6 @@ import (
 	"fmt"
 
 	"golang.org/x/sync/errgroup"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/clock"
@@ -42,6 +41,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
@@ -270,14 +270,12 @@ func (r *Reconciler) readObjects(ctx context.Context, sm *v1alpha1.ScheduledMach
 		return objects, err
 	}
 
-	machine := &clusterv1.Machine{}
-	err = r.Client.Get(ctx, client.ObjectKeyFromObject(sm), machine)
-	switch {
-	case apierrors.IsNotFound(err):
-		return objects, nil
-	case err != nil:
+	machine, err := object.Find[clusterv1.Machine](ctx, r.Client, client.ObjectKeyFromObject(sm))
+	if err != nil {
 		return objects, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
-	case metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == objects.Cluster.Name:
+	}
+
+	if machine != nil && metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == objects.Cluster.Name {
 		// Ignore a Machine of another Cluster: its Node name could match an unrelated Node in this Cluster.
 		objects.Machine = machine
 	}

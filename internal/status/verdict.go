@@ -17,6 +17,7 @@ limitations under the License.
 package status
 
 import (
+	"cmp"
 	"strings"
 	"time"
 
@@ -81,9 +82,7 @@ func summarizePools(sp *v1alpha1.ScheduledPool, fromConditions health.Finding) h
 		if f.Health <= worst.Health && worst.Reason != "" {
 			return
 		}
-		if f.Message == "" {
-			f.Message = entryMessage
-		}
+		f.Message = cmp.Or(f.Message, entryMessage)
 		if f.Message != "" && !strings.Contains(f.Message, kind+" "+name) {
 			f.Message = kind + " " + name + ": " + f.Message
 		}

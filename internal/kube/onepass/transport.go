@@ -17,6 +17,7 @@ limitations under the License.
 package onepass
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"net/http"
@@ -33,10 +34,7 @@ func withBody(ctx context.Context, body *sharedBody) context.Context {
 // only way to get at a response, because controller-runtime builds the requests and reveals none of them.
 func withTransport(standard *http.Client) *http.Client {
 	wrapped := *standard
-	if wrapped.Transport == nil {
-		wrapped.Transport = http.DefaultTransport
-	}
-	wrapped.Transport = transport{wrapped.Transport}
+	wrapped.Transport = transport{cmp.Or(standard.Transport, http.DefaultTransport)}
 	return &wrapped
 }
 

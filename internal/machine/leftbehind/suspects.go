@@ -27,7 +27,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	"sigs.k8s.io/cluster-api/util"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -87,11 +89,8 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 	s.isRunning = isRunning(node)
 	s.hasClosingTaint = taints.IsLeftBehind(node)
 	s.isDead = (s.isOfPool || wasNeverAdopted(node)) && workload.Readiness(node) == corev1.ConditionUnknown
-	for _, c := range node.Status.Conditions {
-		if c.Type == corev1.NodeReady {
-			s.readinessChanged = c.LastTransitionTime.Time
-		}
-	}
+	ready := ptr.Deref(noderefutil.GetReadyCondition(&node.Status), corev1.NodeCondition{})
+	s.readinessChanged = ready.LastTransitionTime.Time
 
 	hasRole := func(role string) bool { return metav1.HasLabel(node.ObjectMeta, "node-role.kubernetes.io/"+role) }
 	if slices.ContainsFunc(controlPlaneRoles, hasRole) {

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
@@ -96,12 +97,11 @@ func (all Owners) Has(manager string) bool {
 func (all Owners) AreOthers() bool { return len(all) > 0 && !all.Has(FieldManager) }
 
 func (all Owners) String() string {
-	var names []string
+	names := sets.New[string]()
 	for _, o := range all {
-		names = append(names, o.Manager)
+		names.Insert(o.Manager)
 	}
-	slices.Sort(names)
-	return strings.Join(slices.Compact(names), " and ")
+	return strings.Join(sets.List(names), " and ")
 }
 
 // OthersAppliedLast reports whether another applier may have changed the pool since the manager did.

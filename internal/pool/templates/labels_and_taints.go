@@ -29,6 +29,7 @@ import (
 	capilabels "sigs.k8s.io/cluster-api/util/labels"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -62,8 +63,7 @@ func LabelsAndTaintsOf(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeplo
 // RecordOn stores the labels and taints on a new Machine, so that it keeps them if the pool changes.
 func (c LabelsAndTaints) RecordOn(machine *metav1.ObjectMeta) {
 	if !reflect.ValueOf(c).IsZero() {
-		record, _ := json.Marshal(c) // Strings can always be marshalled.
-		metav1.SetMetaDataAnnotation(machine, v1alpha1.FromPoolAnnotation, string(record))
+		metav1.SetMetaDataAnnotation(machine, v1alpha1.FromPoolAnnotation, codec.Encode(c))
 	}
 }
 

@@ -24,7 +24,6 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -159,14 +158,11 @@ func OverrideKey(target client.Object) client.ObjectKey {
 // ReadOverride returns the ScheduleOverride of an object that has a schedule, or nil if there is none. It
 // ignores an override that belongs to a deleted object of the same name, because that override is about to be deleted.
 func ReadOverride(ctx context.Context, c client.Reader, target client.Object) (*v1alpha1.ScheduleOverride, error) {
-	override := &v1alpha1.ScheduleOverride{}
-	err := c.Get(ctx, OverrideKey(target), override)
+	override, err := object.Find[v1alpha1.ScheduleOverride](ctx, c, OverrideKey(target))
 	switch {
-	case apierrors.IsNotFound(err):
-		return nil, nil
 	case err != nil:
 		return nil, fmt.Errorf("reading ScheduleOverride %s: %w", OverrideKey(target).Name, err)
-	case IsLeftOver(override, target):
+	case override == nil || IsLeftOver(override, target):
 		return nil, nil
 	}
 	return override, nil

@@ -169,10 +169,8 @@ func (e *examiner) reportRemaining(hosts []*Hosts) {
 		if e.verdict(h.Subject).Health == health.Warning { // The problem of its schedule is then about another pool.
 			continue
 		}
-		for _, sp := range h.Schedules {
-			if reported.HasAny(SubjectOf(sp, ""), SubjectOf(sp, h.ClusterName)) {
-				reported.Insert(h.Subject)
-			}
+		if reported.HasAny(h.Owners()...) {
+			reported.Insert(h.Subject)
 		}
 	}
 	for who, v := range e.verdicts {

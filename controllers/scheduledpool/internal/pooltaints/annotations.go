@@ -23,6 +23,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -65,14 +66,14 @@ func (r *Reconciler) withAutoscalerTaints(all map[string]string, cluster *cluste
 	// Cluster API copies annotations from the Cluster's topology and the ClusterClass to both the pool and its
 	// Machine template. If the template has the annotation, the topology controller would revert any change.
 	_, setByTopology := template.Annotations[taintsAnnotation]
-	declared, _, err := variables.NodeTaintsOf(cluster, ref)
+	ofVariable, _, invalid := declared.Variable(cluster, ref)
 	if r.IgnoreVariable {
-		declared, err = nil, nil
+		ofVariable, invalid = nil, nil
 	}
-	if setByTopology || err != nil || len(taints.Validate(declared, nil)) > 0 { // With invalid taints, the Nodes do not change either.
+	if setByTopology || len(invalid) > 0 { // With invalid taints, the Nodes do not change either.
 		return all
 	}
 
-	merged, _ := taints.Merge(scheduled, declared)
+	merged, _ := taints.Merge(scheduled, ofVariable)
 	return desiredAnnotations(all, merged)
 }
