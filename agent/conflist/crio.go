@@ -60,9 +60,13 @@ func crioCandidates(dir, network string, bin binaryLookup) (found []string, unve
 	for _, path := range files {
 		c, err := readSummary(path)
 		missing := slices.IndexFunc(c.types, bin.missing)
+		isInvalid := errors.Is(err, ErrMalformed) || errors.Is(err, ErrNoPlugins)
+		isOtherNetwork := network != "" && c.name != network
+		lacksPlugin := bin.onlyDir && missing >= 0
 		switch {
-		case errors.Is(err, ErrMalformed) || errors.Is(err, ErrNoPlugins) || (network != "" && c.name != network) ||
-			(bin.onlyDir && missing >= 0) || (c.version >= "1" && slices.ContainsFunc(c.types, bin.predatesCNI1)):
+		case isInvalid || isOtherNetwork || lacksPlugin:
+			continue
+		case c.version >= "1" && slices.ContainsFunc(c.types, bin.predatesCNI1):
 			continue
 		case len(found) == 0 && missing == 0:
 			unverifiedBinary = c.types[0]

@@ -148,7 +148,8 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 
 	for _, source := range decision.Schedules() {
 		d.sharedMissing = d.sharedMissing || source.State.Missing != ""
-		if d.until = instants.Next(s.Now, d.until, source.State.Opens); source.Name != "" && !source.IsDisabled() {
+		d.until = instants.Next(s.Now, d.until, source.State.Opens)
+		if source.Name != "" && !source.IsDisabled() {
 			d.schedules = append(d.schedules, source.Name)
 		}
 	}

@@ -138,11 +138,12 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	isRemovingHost := ready.Reason == v1alpha1.MachineDeletingReason && ptr.Deref(measured, v1alpha1.Outcome{}).UnwantedHosts != nil
 	hasOwnDeadline := starting || isRemovingHost
 	inTime := hasOwnDeadline || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay
+	isTolerated := rule.Health == Warning || (rule.Health == Progressing && inTime)
 	switch {
 	case rule.DespiteReady:
 	case ready.Status == metav1.ConditionTrue:
 		f.Health = min(rule.Health, Warning)
-	case (rule.Health == Progressing && inTime && !lostNode) || (rule.Health == Warning && !lostNode):
+	case isTolerated && !lostNode:
 	case ready.Reason == v1alpha1.PoolScalingUpReason: // A Node was lost or is late, so nothing may be scaling.
 		return Finding{Problem, v1alpha1.NodeMissingReason, ready.Message}
 	case ready.Status == metav1.ConditionUnknown || rule.Health == Unknown:

@@ -200,8 +200,10 @@ func haveSameResult(a, b metav1.Condition) bool {
 		isResult := c.Status == metav1.ConditionTrue && c.Type != v1alpha1.MachineReadyCondition
 		return c.Type != v1alpha1.ReadyCondition && !isResult && !NeedsUserAction(c.Reason)
 	}
-	return a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration && ((a.Status == b.Status && a.Reason == b.Reason) || (isPending(a) && isPending(b))) &&
-		(a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message) // The message has the next transition.
+	isComparable := a.Type == b.Type && a.ObservedGeneration == b.ObservedGeneration
+	hasSameState := (a.Status == b.Status && a.Reason == b.Reason) || (isPending(a) && isPending(b))
+	hasSameTransition := a.Type != v1alpha1.ScheduleActiveCondition || a.Message == b.Message // The message has the next transition.
+	return isComparable && hasSameState && hasSameTransition
 }
 
 // WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay, and

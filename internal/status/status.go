@@ -135,7 +135,8 @@ func (owned OwnedFields[T]) mergeInto(read, from, to T) {
 	for _, t := range owned.Conditions {
 		old := conditions.Get(read, t)
 		switch c := conditions.Get(from, t); {
-		case (c == nil && old == nil) || (c != nil && old != nil && isSameCondition(*c, *old)):
+		case c == nil && old == nil:
+		case c != nil && old != nil && isSameCondition(*c, *old):
 		case c == nil:
 			conditions.Delete(to, t)
 		default:

@@ -91,9 +91,11 @@ func (e *event) parseTime(p property) (local time.Time, err error) {
 		return local, fmt.Errorf("%.40q is not a valid date: use a format such as 20261225", p.value)
 	}
 
+	isPlainDate := isUTC && isDate(e.start.value) && isMidnight(local)
+	isInEventZone := !isUTC && (p.tzid == "" || p.tzid == e.start.tzid || e.isFloating())
 	source := utc
 	switch {
-	case (isUTC && isDate(e.start.value) && isMidnight(local)) || (!isUTC && (p.tzid == "" || p.tzid == e.start.tzid || e.isFloating())):
+	case isPlainDate || isInEventZone:
 		return local, nil
 	case !isUTC:
 		if source, err = e.zones.lookup(p.tzid); err != nil {

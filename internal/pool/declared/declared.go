@@ -100,7 +100,10 @@ func (t *Taints) readVariable(s Sources) {
 	case s.IgnoreVariable:
 		t.Ignored, _, _ = Variable(s.Cluster, ref)
 	default:
-		t.OfVariable, t.HasVariable, t.Invalid = Variable(s.Cluster, ref)
+		list, isSet, invalid := Variable(s.Cluster, ref)
+		t.OfVariable = list
+		t.HasVariable = isSet
+		t.Invalid = invalid
 	}
 }
 
