@@ -257,6 +257,7 @@ func (s Startup) untilPodCounts(agent Agent, pod Pod, now time.Time) time.Durati
 // lastStaleReadyTime returns the latest Ready transition among the agent Pods whose Ready status is left
 // over from before the Node joined or rebooted. It returns the zero time if there is no such Pod.
 // It runs at the first evaluation of a boot, and assumes that a status that is already Ready then is left over.
+// If that status does not change, the Pod counts only after startupWindow.
 func (in Input) lastStaleReadyTime() (latest time.Time) {
 	for _, agent := range in.Agents {
 		for _, pod := range agent.Pods {

@@ -96,9 +96,9 @@ func (a *Actor) createNext(ctx context.Context, s state.Snapshot) (state.Snapsho
 	}
 }
 
-// checkMachineAccepted creates the Machine in a dry run, so that no infrastructure object is created for a Machine
-// that would be rejected. To save a request while many windows open, it skips the dry run after a successful
-// preflight check, unless the provider is known to depend on the Machine for deletion.
+// checkMachineAccepted creates the Machine in a dry run, after the bootstrap object and before the infrastructure
+// object. Some providers cannot delete the latter if the Machine is rejected. To save a request while many windows
+// open, it skips the dry run after a successful preflight check, unless the provider is known to be one of them.
 func (a *Actor) checkMachineAccepted(ctx context.Context, s state.Snapshot) error {
 	if s.Machine != nil {
 		return nil

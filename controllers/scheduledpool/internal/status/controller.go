@@ -209,7 +209,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	return util.LowestNonZeroResult(result, closed), errors.Join(err, closeErr, r.recordStarts(ctx, seen, now))
 }
 
-// reportPause updates the verdicts of a paused ScheduledPool. The rest of its status stays as it was.
+// reportPause updates the part of a paused ScheduledPool's status that [report.ComputePausedStatus] computes.
 func (r *Reconciler) reportPause(ctx context.Context, seen report.Observation, now time.Time) (ctrl.Result, error) {
 	sp := seen.ScheduledPool
 	if !conditions.IsTrue(sp, v1alpha1.PausedCondition) {
