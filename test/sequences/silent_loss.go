@@ -160,11 +160,26 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 // isLoweredToItsNodesSince reports whether a user has repaired a shortage by editing the schedules. An edit that only
 // closes the last window is no repair.
 func (m Moment) isLoweredToItsNodesSince(before Moment) bool {
+	if m.enabled() != before.enabled() && m.hasNodesForEveryWindow() {
+		return true
+	}
+
 	before.Now = m.Now
 	var none [slots]bool
 	closesLastWindow := before.wish().active != none && m.wish().active == none && !m.nextTransition().Equal(before.nextTransition())
 	isEdit := m.enabled() != before.enabled() && !closesLastWindow
 	return isEdit && before.lacksNodes() && !m.wish().own && m.ReadyNodes >= m.neededNodes()
+}
+
+// hasNodesForEveryWindow reports whether the pool has a Node, and no enabled schedule ever specifies a higher minimum.
+func (m Moment) hasNodesForEveryWindow() bool {
+	largest := int32(1)
+	for _, one := range m.enabled() {
+		if one.inside.Set { // The outside size of a hibernation schedule is only a ceiling.
+			largest = max(largest, one.inside.Min, one.outside.Min)
+		}
+	}
+	return m.ReadyNodes >= largest
 }
 
 func (m Moment) awaitsVolume() bool {

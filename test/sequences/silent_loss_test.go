@@ -55,6 +55,28 @@ func TestLossOfAPeakOutlastsASmallerWindowAndTheRecoveryOfAnOldNode(t *testing.T
 	expectVerdictAt(t, s, "11:00:00", hasFailedWindow)
 }
 
+func TestEditAfterAFailedWindowIsARepairOnlyIfThePoolHasTheNodesOfEveryWindow(t *testing.T) {
+	for name, outside := range map[string]Size{"both sizes": exactly(1), "a peak": {}} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(1, Size{}, spec{hours: atNight, inside: exactly(3), outside: outside})
+			s.do("hosts fail").noBoots = true
+			expectVerdictAt(t, s, "09:00:00", hasFailedWindow)
+			s.do("lower the size to 2").schedules[0].inside = exactly(2)
+			expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+			s.do("lower the size to 1").schedules[0].inside = exactly(1)
+			expectVerdictAt(t, s, "11:00:00", isOK)
+		})
+	}
+}
+
+func TestEditKeepsTheFailedWindowOfASleepingPoolThatLacksItsOwnSize(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: atNight, outside: exactly(1)})
+	s.do("hosts fail").noBoots = true
+	expectVerdictAt(t, s, "09:00:00", hasFailedWindow)
+	s.do("change the hours").schedules[0].hours = hours{2, 7}
+	expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+}
+
 func TestLossOutsideTheWindowIsAWarningUntilTheNextStart(t *testing.T) {
 	for name, inside := range map[string]int32{"no Node stays": 0, "one Node stays": 1} {
 		t.Run(name, func(t *testing.T) {

@@ -303,6 +303,28 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(3*time.Hour, 1, 1)
 		}, false},
+		"a user lowers the size and changes the hours": {func(f *fixture) {
+			f.missFirstWindow()
+			*f.sp.Spec.Inside.Replicas = 1
+			f.sp.Spec.Schedule.HoursOfDay = []string{"8-15"}
+			f.observeAt(2*time.Hour, 1, 1)
+		}, false},
+		"a user lowers a peak": {func(f *fixture) {
+			f.sp.Spec.Outside = v1alpha1.PoolSize{}
+			f.missFirstWindow()
+			*f.sp.Spec.Inside.Replicas = 1
+			f.observeAt(2*time.Hour, 1, 1)
+		}, false},
+		"a peak ends": {func(f *fixture) {
+			f.sp.Spec.Outside = v1alpha1.PoolSize{}
+			f.missFirstWindow()
+			f.observeAt(10*time.Hour, 1, 1)
+		}, true},
+		"a user lowers the own size of a hibernating pool": {func(f *fixture) {
+			f.sp.Spec.Inside = nil
+			f.missFirstWindow()
+			f.observeAt(2*time.Hour, 1, 1)
+		}, false},
 		"a user stops the larger of two schedules": {func(f *fixture) {
 			shorter := f.sp.DeepCopy()
 			shorter.Name = "shorter"
