@@ -29,7 +29,8 @@ import (
 )
 
 const alertsIntro = "# Alerts\n\n" +
-	"[Monitoring](../monitoring.md#alerts) explains how to load and route these alerts. The dashboard's table Problems omits the prefix `FiveSpot`.\n\n" +
+	"[Monitoring](../monitoring.md#alerts) explains how to load and route these alerts. The dashboard's table Problems omits the prefix `FiveSpot`.\n" +
+	"If it shows the reason `LastWindowFailed`, the alert is `FiveSpotNodeMissing`, except for a Booking.\n\n" +
 	"The delay is the rule's `for`. It comes after any deadline of the problem itself, such as the 20 minutes that a Node has to start.\n" +
 	"Words in capitals stand for the labels and the value of an alert. Most commands need the [kubectl plugin](kubectl.md).\n"
 
