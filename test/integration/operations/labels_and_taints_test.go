@@ -80,7 +80,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("gets the labels of the worker class and of the topology, and keeps them if the pool changes", func() {
-		sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, "night", "first", environment.AlwaysOpen()))
+		sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, "labelled", "first", environment.AlwaysOpen()))
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		hasLabels := HaveField("Labels", And(HaveKey(roleLabel), HaveKeyWithValue(poolLabel, "first"), Not(HaveKey("team"))))
 		Expect(nodeNamed(sm.Name)(Default)).To(hasLabels)
