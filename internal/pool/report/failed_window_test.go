@@ -315,6 +315,12 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
 		}, false},
+		"a user closes an endless window": {func(f *fixture) {
+			f.sp.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
+			f.missFirstWindow()
+			f.sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+			f.observeAt(2*time.Hour, 0, 0)
+		}, true},
 		"a peak ends": {func(f *fixture) {
 			f.sp.Spec.Outside = v1alpha1.PoolSize{}
 			f.missFirstWindow()
