@@ -139,6 +139,17 @@ func TestRepairOfAScheduleFailsNoWindowIfOnlyAddedNodesWereMissing(t *testing.T)
 	expectVerdictAt(t, s, "19:00:00", isOK)
 }
 
+func TestUnreadableScheduleNeitherEndsAFailingWindowNorHidesIt(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: atNight, inside: exactly(3)})
+	s.do("hosts fail").noBoots = true
+	expectVerdictAt(t, s, "02:00:00", "Problem/NodeMissing")
+	s.toggleOverridePermission()
+	s.do("change the size").schedules[0].inside = exactly(4) // The edit causes a reconcile.
+	s.waitUntil("09:00:00")
+	s.toggleOverridePermission()
+	expectVerdictAt(t, s, "11:00:00", hasFailedWindow)
+}
+
 func TestLossOfAPodIsReportedAtOnceWhileThePoolIsStillScaling(t *testing.T) {
 	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(1), drain: drainTimeout})
 	s.do("block drains").drainsBlocked = true
