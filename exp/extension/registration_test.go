@@ -25,6 +25,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -34,6 +35,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	runtimev1 "sigs.k8s.io/cluster-api/api/runtime/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -68,14 +70,15 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 		}
 		trust("first")
 		var applied []runtimev1.ExtensionConfig
-		var answers, refuses error
+		requests := make(chan runtimev1.ExtensionConfig, 10)
+		var answers, refuses atomic.Pointer[error] // The registration reads them in its own goroutine.
 		c := clusterAPI(g, func(e *runtimev1.ExtensionConfig) error {
-			applied = append(applied, *e)
-			return refuses
+			requests <- *e
+			return ptr.Deref(refuses.Load(), nil)
 		})
 		events := record.NewFakeRecorder(10)
-		answers = errors.New("there is no certificate yet")
-		r := &registration{Options: Options{CertDir: dir}, client: c, reader: c, recorder: events, serverStarted: func(*http.Request) error { return answers }}
+		answers.Store(new(errors.New("there is no certificate yet")))
+		r := &registration{Options: Options{CertDir: dir}, client: c, reader: c, recorder: events, serverStarted: func(*http.Request) error { return ptr.Deref(answers.Load(), nil) }}
 		ctx, cancel := context.WithCancel(t.Context())
 		defer cancel()
 		go func() { _ = r.register(ctx) }()
@@ -83,13 +86,16 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 		after := func(passed time.Duration) []runtimev1.ExtensionConfig {
 			time.Sleep(passed)
 			synctest.Wait()
+			for len(requests) > 0 {
+				applied = append(applied, <-requests)
+			}
 			return applied
 		}
 
 		g.Expect(after(certificateTimeout+soon)).To(BeEmpty(), "an extension that cannot answer must not be registered")
 		g.Expect(events.Events).To(Receive(And(
 			HavePrefix("Warning RuntimeExtensionCertificateMissing"), ContainSubstring("Secret caap5spot-system/caap5spot-webhook-service-cert"))))
-		answers = nil
+		answers.Store(nil)
 		g.Expect(after(soon)).To(ConsistOf(And(
 			HaveField("Spec.ClientConfig.Service", And(HaveField("Name", "caap5spot-webhook-service"), HaveField("Namespace", config.Namespace))),
 			HaveField("Spec.ClientConfig.CABundle", BeEquivalentTo("first")),
@@ -100,7 +106,7 @@ func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
 		g.Expect(applied[1].Spec.ClientConfig.CABundle).To(BeEquivalentTo("second, as after an upgrade"))
 
 		// test/pkg/harness/capi checks that Cluster API returns this error.
-		refuses = errors.New("spec: Forbidden: can be set only if the RuntimeSDK feature flag is enabled")
+		refuses.Store(new(errors.New("spec: Forbidden: can be set only if the RuntimeSDK feature flag is enabled")))
 		g.Expect(after(resyncInterval + soon)).To(HaveLen(3))
 		g.Expect(after(2*retryInterval)).To(HaveLen(5), "the registration is retried, because Cluster API may be restarting")
 		g.Expect(events.Events).To(Receive(And(HavePrefix("Warning RuntimeExtensionRefused"), ContainSubstring("set EXP_RUNTIME_SDK=true"))))
