@@ -77,6 +77,21 @@ func TestEditKeepsTheFailedWindowOfASleepingPoolThatLacksItsOwnSize(t *testing.T
 	expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
 }
 
+func TestFailedWindowOutlastsAnUncordonButNotANewNodeAtNight(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: atNight, inside: exactly(3), outside: between(0, 2)})
+	s.onNode(failNode, 0)
+	expectVerdictAt(t, s, "09:00:00", hasFailedWindow)
+	s.onNode(cordonNode, 0)
+	s.wait(time.Minute)
+	s.do("all Nodes recover").event = repairNodes
+	expectVerdictAt(t, s, "10:00:00", hasFailedWindow)
+
+	s.scale(1)
+	s.wait(time.Hour)
+	s.scale(2)
+	expectVerdictAt(t, s, "12:00:00", isOK)
+}
+
 func TestLossOutsideTheWindowIsAWarningUntilTheNextStart(t *testing.T) {
 	for name, inside := range map[string]int32{"no Node stays": 0, "one Node stays": 1} {
 		t.Run(name, func(t *testing.T) {
