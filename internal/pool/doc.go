@@ -35,7 +35,7 @@ limitations under the License.
 //
 //   - schedules.Evaluator keeps the schedules and Bookings that it has read. It serves one instant, and is then dropped.
 //   - report.Observer keeps the decisions of unchanged pools, the start of each pool's current wait, the Nodes that are
-//     stopping, and the last cause of missing Nodes.
+//     stopping, and the last cause of missing Nodes, with the schedules that were active then.
 //   - report.StartTimer keeps the scale-ups that it is measuring for startEarly. A restart loses these measurements.
 //
 // The status controller has one Observer and one StartTimer for each ScheduledPool. The fields of its Reconciler list

@@ -157,18 +157,19 @@ func (w *witness) watchOutage(before, now Moment, isOverdue, isUndated bool) {
 	}
 }
 
-// isLoweredToItsNodesSince reports whether a user has repaired a shortage by editing the schedules. An edit that only
-// closes the last window is no repair.
+// isLoweredToItsNodesSince reports whether a user has repaired a shortage by editing the schedules. While a window needs
+// more Nodes than the pool has, an edit that opens or closes a window is no repair.
 func (m Moment) isLoweredToItsNodesSince(before Moment) bool {
-	if m.enabled() != before.enabled() && m.hasNodesForEveryWindow() {
+	if m.enabled() == before.enabled() {
+		return false
+	}
+	if m.hasNodesForEveryWindow() {
 		return true
 	}
 
 	before.Now = m.Now
-	var none [slots]bool
-	closesLastWindow := before.wish().active != none && m.wish().active == none && !m.nextTransition().Equal(before.nextTransition())
-	isEdit := m.enabled() != before.enabled() && !closesLastWindow
-	return isEdit && before.lacksNodes() && !m.wish().own && m.ReadyNodes >= m.neededNodes()
+	keepsWindows := m.wish().active == before.wish().active
+	return keepsWindows && before.lacksNodes() && m.ReadyNodes >= m.neededNodes()
 }
 
 // hasNodesForEveryWindow reports whether the pool has a Node, and no enabled schedule ever specifies a higher minimum.

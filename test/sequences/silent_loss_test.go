@@ -69,6 +69,24 @@ func TestEditAfterAFailedWindowIsARepairOnlyIfThePoolHasTheNodesOfEveryWindow(t 
 	}
 }
 
+func TestEditThatClosesAFailingWindowIsNoRepair(t *testing.T) {
+	for name, edit := range map[string]func(*Sequence){
+		"the peak moves": func(s *Sequence) { s.do("move the peak").schedules[1].hours = hours{19, 21} },
+		"the peak stops while another edit settles": func(s *Sequence) {
+			s.do("change the grace period").schedules[0].grace = gracePeriod
+			s.override(1, false, 15*time.Hour)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(1, Size{}, spec{hours: atNight, inside: exactly(1), outside: exactly(1)}, peak(hours{1, 8}, 3))
+			s.do("hosts fail").noBoots = true
+			expectVerdictAt(t, s, "02:00:00", "Problem/NodeMissing")
+			edit(s)
+			expectVerdictAt(t, s, "04:00:00", hasFailedWindow)
+		})
+	}
+}
+
 func TestEditKeepsTheFailedWindowOfASleepingPoolThatLacksItsOwnSize(t *testing.T) {
 	s := settled(3, Size{}, spec{hours: atNight, outside: exactly(1)})
 	s.do("hosts fail").noBoots = true
