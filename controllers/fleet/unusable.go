@@ -65,7 +65,7 @@ func (s shortage) with(u *usage, explained sets.Set[diagnosis.Subject]) shortage
 	}
 
 	isHeldUp := u.paused || u.sharedMissing
-	isExplained := usable < due && (u.suspended || explained.HasAny(u.Owners()...))
+	isExplained := usable < due && (u.suspended || explained.Has(u.Subject))
 	if !isHeldUp && !isExplained {
 		s.due += due
 		s.unusable += max(due-usable, 0)

@@ -49,6 +49,14 @@ func (o *office) cordonAll() {
 	}
 }
 
+// selectNeighbor makes the ScheduledPool also select a new pool in the same Cluster.
+func (o *office) selectNeighbor() *fleetmodel.Pool {
+	neighbor := o.AddPool(o.cluster, "neighbor", 3)
+	o.Delete(neighbor.Schedule)
+	o.useSelector()
+	return neighbor
+}
+
 func TestCollectorExportsTheUnexplainedShareOfUnusableNodes(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*office)
@@ -77,6 +85,22 @@ func TestCollectorExportsTheUnexplainedShareOfUnusableNodes(t *testing.T) {
 		"a selector explains only the Cluster of its problem": {func(o *office) {
 			o.cordonAll()
 			o.selectSecondCluster().JoinFails = true
+		}, "10:00", shares{"desk": 0, "workers": 1}},
+		"a missed deadline explains no other pool of its selector": {func(o *office) {
+			o.cordonAll()
+			o.selectNeighbor().JoinFails = true
+		}, "10:00", shares{"desk": 0, "workers": 1}},
+		"a missed deadline explains no failing Node of another pool of its selector": {func(o *office) {
+			o.selectNeighbor().JoinFails = true
+			o.runUntil("09:50")
+			o.NotReady.Insert(o.workers.Running[0].Name, o.workers.Running[1].Name)
+		}, "10:00", shares{"desk": 0, "workers": 2.0 / 3}},
+		"a failed window explains no other pool of its selector": {func(o *office) {
+			neighbor := o.selectNeighbor()
+			neighbor.JoinFails = true
+			o.runUntil("09:50")
+			o.ScaleByHand(neighbor, 0)
+			o.cordonAll()
 		}, "10:00", shares{"desk": 0, "workers": 1}},
 		"a symptom of a failing Node explains nothing": {func(o *office) {
 			o.desk.JoinFails = true

@@ -78,6 +78,8 @@ type Verdict struct {
 	lagging health.Finding
 	// awaitsScaling is true for a pool if its status says that the manager has yet to scale it.
 	awaitsScaling bool
+	// hasMissedDeadline is true for a pool if a ScheduledPool reports its overdue Nodes or hosts, or its failed start.
+	hasMissedDeadline bool
 	// Cause describes the fault of another object that explains the finding, or is empty.
 	Cause string
 	// ReadyNodes is the manager's count for a pool, or nil if there is no current one.

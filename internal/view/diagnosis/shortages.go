@@ -20,23 +20,48 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 )
 
 // shortageCauses are the problems that explain missing Nodes. A problem that comes and goes with a failing Node or
 // connection is not among them, because it may never last long enough for its alert.
 var shortageCauses = sets.New(edgeMissed, hostNotDeleted, machineMissing, nodeHeld, nodeMissing, notReconciled, poolScheduleNotApplied, stalled, taintConflict)
 
-// ExplainedShortages returns the objects whose missing Nodes have an alert that names a cause.
-func (r Result) ExplainedShortages() sets.Set[Subject] {
-	explained := sets.New[Subject]()
+// ExplainedShortages returns the hosts whose missing Nodes have an alert that names a cause. An alert about a
+// ScheduledPool explains only the pools that have the problem, because a selector can match many others.
+func (r Result) ExplainedShortages(hosts []*Hosts) sets.Set[Subject] {
+	alerting := sets.New[Subject]()
 	for p := range r.Problems {
 		isCause := shortageCauses.Has(p.Alert) || p.Reason == v1alpha1.LastWindowFailedReason
 		awaitsDeadline := p.Alert == nodeMissing && p.Kind == "MachineDeployment" // Only its alert has the deadline.
 		if isCause && !awaitsDeadline {
-			explained.Insert(p.Subject)
+			alerting.Insert(p.Subject)
+		}
+	}
+
+	explained := sets.New[Subject]()
+	for _, h := range hosts {
+		sharesAlert := r.verdicts[h.Subject].hasLastingProblem() && alerting.HasAny(h.Owners()...)
+		if sharesAlert || alerting.Has(h.Subject) {
+			explained.Insert(h.Subject)
 		}
 	}
 	return explained
+}
+
+// hasLastingProblem reports whether a pool has a problem that only a user can fix. A lost Node is no such problem before
+// its deadline, although its verdict is already NodeMissing.
+func (v *Verdict) hasLastingProblem() bool {
+	needsUser := v.Stalls() && v.Reason != v1alpha1.NodeMissingReason
+	return needsUser || v.hasMissedDeadline
+}
+
+// hasMissedDeadline reports whether a pool has overdue Nodes or hosts, or lacked Nodes in its last window.
+func hasMissedDeadline(report v1alpha1.PoolStatus) bool {
+	failed := report.LastFailedWindow
+	lackedNodes := failed != nil && health.OfFailedWindow(*failed).Reason == v1alpha1.LastWindowFailedReason
+	return lackedNodes || outcome.Overdue(report.Outcome) != nil
 }
 
 // Owners returns the object and its schedules, which an alert about the hosts can name.
