@@ -123,7 +123,7 @@ func (w *witness) watch(before, now Moment, slot int, isUndated bool) {
 	case now.killedPod:
 		w.loss = cmp.Or(w.loss, loss{reason: v1alpha1.DrainTimedOutReason, text: "a Pod was stopped without an eviction at " + at})
 	case now.isLoweredToItsNodesSince(before):
-		if w.loss.reason == v1alpha1.LastWindowFailedReason {
+		if w.loss.reason == v1alpha1.LastWindowFailedReason && now.hasNodesForEveryWindow() {
 			w.loss = loss{}
 		}
 	case !isOverdue, now.neededNodes() >= before.awaitedNodes(), now.isSuspended():

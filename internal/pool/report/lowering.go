@@ -19,23 +19,18 @@ package report
 import (
 	"slices"
 	"strings"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
-// isRepairedByLowering reports whether a user has ended a shortage by lowering a size to the Nodes that the pool has.
-// The end of a window, a stop and a cancelled Booking are no repair.
-func (p observedPool) isRepairedByLowering() bool {
-	if p.decision.Obstacle != nil { // The target lacks the sizes of an invalid schedule.
-		return false
-	}
-	return p.isLargestSizeLowered() || p.isCurrentSizeLowered()
-}
+// A user can end a shortage by lowering a size to the Nodes that the pool has. The end of a window, a stop and a
+// cancelled Booking are no such repair.
 
 // isLargestSizeLowered reports whether, after a change, no window needs more Nodes than the pool has. No scheduled
 // start would then end a failure.
 func (p observedPool) isLargestSizeLowered() bool {
+	if !p.knowsAllSizes() {
+		return false
+	}
+
 	largest := max(p.decision.Baseline().Size.Min, 1) // An empty pool shows no repair.
 	for _, source := range p.decision.Target.Sources {
 		if source.Inside != nil { // The baseline leaves out peaks.
@@ -65,12 +60,10 @@ func (p observedPool) isCurrentSizeLowered() bool {
 	return p.workingNodes() >= needed
 }
 
-// hasEnoughNodesFor reports whether a failure was a shortage, and the pool has the Nodes that its current schedules
-// want at the time of that failure. A lost Pod or volume stays lost.
-func (p observedPool) hasEnoughNodesFor(failed v1alpha1.FailedWindow) bool {
-	wasShortage := health.OfFailedWindow(failed).Reason == v1alpha1.LastWindowFailedReason
-	wanted, _ := p.decision.DemandAt(failed.Time.Time)
-	return wasShortage && p.workingNodes() >= wanted
+// knowsAllSizes reports whether the pool's schedules and its own size can be read. A pause hides neither.
+func (p observedPool) knowsAllSizes() bool {
+	isAtMostPaused := p.decision.Obstacle == nil || p.decision.IsPaused()
+	return isAtMostPaused && !p.hasInvalidSchedule()
 }
 
 // period identifies the time between two transitions of a pool by its active schedules. The times of the transitions
@@ -80,9 +73,9 @@ type period struct {
 	activeSchedules string
 }
 
-// currentPeriod returns an unknown period while a schedule is invalid or paused.
+// currentPeriod returns an unknown period while a size cannot be read.
 func (p observedPool) currentPeriod() period {
-	if p.decision.Obstacle != nil {
+	if !p.knowsAllSizes() {
 		return period{}
 	}
 

@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // addPeak adds a schedule without an outside size.
@@ -48,15 +49,13 @@ func TestLoweringRepairsAShortageOnlyIfNoScheduleOpensOrCloses(t *testing.T) {
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
 		}, false},
-		"the inside size is lowered in two steps": {func(f *fixture) {
-			f.addPeak("20-21", 5)
-			*f.sp.Spec.Inside.Replicas = 3
-			f.observeAt(0, 3, 1)
-			f.observeAt(time.Hour, 3, 1)
-			*f.sp.Spec.Inside.Replicas = 2
-			f.g.Expect(f.observeAt(2*time.Hour, 2, 1)).To(Equal("Problem/NodeMissing"))
+		"the inside size is lowered while another schedule is paused": {func(f *fixture) {
+			peak := f.addPeak("20-21", 5)
+			f.missFirstWindow()
+			pause.Set(peak, pause.Record{By: "anna"})
+			f.observeAt(90*time.Minute, 2, 1)
 			*f.sp.Spec.Inside.Replicas = 1
-			f.observeAt(3*time.Hour, 1, 1)
+			f.observeAt(2*time.Hour, 2, 1)
 		}, false},
 		"the inside size is lowered, and the window ends earlier": {func(f *fixture) {
 			f.addPeak("20-21", 5)
@@ -145,16 +144,21 @@ func TestLoweringRepairsAShortageOnlyIfNoScheduleOpensOrCloses(t *testing.T) {
 }
 
 func TestLoweringKeepsTheFailureOfAnotherWindowThatStillNeedsMoreNodes(t *testing.T) {
-	f := newFixture(t)
-	f.keptObserver = &Observer{}
-	*f.sp.Spec.Inside.Replicas = 1
-	f.addPeak("8-9", 2)
-	f.missFirstWindow()
-	f.g.Expect(f.observeAt(2*time.Hour, 1, 1)).To(Equal("Warning/LastWindowFailed"))
+	for name, hours := range map[string]string{"the window ends": "8-9", "the window is moved": "20-21"} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.keptObserver = &Observer{}
+			*f.sp.Spec.Inside.Replicas = 1
+			peak := f.addPeak("8-9", 2)
+			f.missFirstWindow()
+			peak.Spec.Schedule.HoursOfDay = []string{hours}
+			f.g.Expect(f.observeAt(2*time.Hour, 1, 1)).To(Equal("Warning/LastWindowFailed"))
 
-	*f.sp.Spec.Inside.Replicas = 2
-	f.observeAt(3*time.Hour, 2, 1)
-	*f.sp.Spec.Inside.Replicas = 1
-	f.g.Expect(f.observeAt(4*time.Hour, 1, 1)).To(Equal("Warning/LastWindowFailed"))
-	f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Time.Time).To(BeTemporally("==", morning))
+			*f.sp.Spec.Inside.Replicas = 2
+			f.observeAt(3*time.Hour, 2, 1)
+			*f.sp.Spec.Inside.Replicas = 1
+			f.g.Expect(f.observeAt(4*time.Hour, 1, 1)).To(Equal("Warning/LastWindowFailed"))
+			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Time.Time).To(BeTemporally("==", morning))
+		})
+	}
 }
