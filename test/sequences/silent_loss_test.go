@@ -143,6 +143,14 @@ func TestLossOfAVolumeOutranksTheLossOfAPodOnAnotherHost(t *testing.T) {
 	expectVerdictAt(t, s, "09:00:00", isOK)
 }
 
+func TestLossOfAVolumeEndsWithNodesThatArriveWhileAnEditSettles(t *testing.T) {
+	s := settled(2, Size{}, sized(byDay, exactly(2)))
+	s.onNode(attachVolume, 0)
+	expectVerdictAt(t, s, "19:00:00", "Warning/VolumeDetachTimedOut")
+	s.do("open the window").schedules[0].hours = hours{18, 22}
+	expectVerdictAt(t, s, "20:00:00", isOK)
+}
+
 func TestCordonOrScalingByAUserFailsNoWindow(t *testing.T) {
 	for want, act := range map[string]func(*Sequence){
 		"Progressing/NodeCordoned": func(s *Sequence) { s.onNode(cordonNode, 0) },
