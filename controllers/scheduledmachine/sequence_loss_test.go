@@ -268,6 +268,22 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 	}
 }
 
+func TestLongerDrainTimeoutSavesAPodWhileTheScheduleIsDisabled(t *testing.T) {
+	runLossExample(t, "the Machine is terminating", withControlPlane, func(g Gomega, w *world) {
+		w.budgetBlocks = true
+		w.run(92 * time.Minute)
+		g.Expect(w.isTerminating()).To(BeTrue())
+
+		edit(w.management, toggleEnabled)
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "1h" })
+		w.run(20 * time.Minute)
+		g.Expect(get[corev1.Pod](w.workload)).NotTo(BeNil())
+
+		w.budgetBlocks = false
+		g.Expect(w.verdictAfter(time.Hour)).To(MatchRegexp(isOK))
+	})
+}
+
 func TestLossAfterAUserSwitchedTheScheduleOffIsAWarningWithBothEvents(t *testing.T) {
 	for name, switchOff := range map[string]func(*v1alpha1.ScheduledMachine){"killSwitch": toggleKillSwitch, "whenDisabled is Stop": toggleStop} {
 		for reason, obstruct := range map[string]func(*world){

@@ -42,8 +42,10 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	sm := s.ScheduledMachine
 	m := s.Machine.DeepCopy()
 	owned := ownedFields(m)
-	if s.Want != schedule.Keep {
-		// Timeouts are also updated on a terminating Machine, so that users can cut a stuck drain short.
+
+	// Users can extend a drain or cut it short. It continues while the schedule is disabled or missing.
+	isDeletingWithValidSpec := state.IsDeleting(m) && len(s.SpecErrors) == 0
+	if s.Want != schedule.Keep || isDeletingWithValidSpec {
 		m.Spec.Deletion = shutdown.WithTimeouts(m.Spec.Deletion, sm.Spec)
 	}
 	if state.IsDeleting(m) {
