@@ -81,12 +81,13 @@ func (c change) onlyScheduleRemoved() bool {
 }
 
 func usableNodesStay(c change) string {
-	removedUsable := slices.ContainsFunc(c.removed(), func(m machine) bool { return m.ready })
+	chosen := slices.DeleteFunc(c.removed(), func(m machine) bool { return m.markedByOthers })
+	removedUsable := slices.ContainsFunc(chosen, func(m machine) bool { return m.ready })
 	keptFailed := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.failed && !m.terminating && !m.closed })
 	if c.onlyScheduleRemoved() && removedUsable && keptFailed {
 		return "a usable Node was removed, and a failed one stays"
 	}
-	removedSchedulable := slices.ContainsFunc(c.removed(), func(m machine) bool { return m.ready && !m.cordoned })
+	removedSchedulable := slices.ContainsFunc(chosen, func(m machine) bool { return m.ready && !m.cordoned })
 	keptCordoned := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.cordoned && !m.terminating && !m.closed })
 	hadChosen := slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.closed || m.notified })
 	passedOverCordon := removedSchedulable && keptCordoned && !hadChosen

@@ -49,3 +49,20 @@ func TestBasicChecksRejectAWrongScaleDown(t *testing.T) {
 		})
 	}
 }
+
+func TestBasicChecksLeaveTheChoiceOfAMarkedMachineToItsUser(t *testing.T) {
+	usable := machine{uid: "usable", ready: true}
+	marked := machine{uid: "marked", ready: true, markedByOthers: true}
+	failed := machine{uid: "failed", failed: true}
+	shrinkTo := func(kept ...machine) error {
+		action := Action{Text: "reconcile", Setup: Setup{Now: Start, schedules: [slots]spec{sized(byDay, exactly(1))}}}
+		return Trace{
+			{Action: action, Snapshot: Snapshot{Summary: Summary{Replicas: 3}, machines: []machine{usable, marked, failed}}},
+			{Action: action, Snapshot: Snapshot{Summary: Summary{Replicas: int32(len(kept))}, machines: kept}},
+		}.checkBasics()
+	}
+
+	g := NewWithT(t)
+	g.Expect(shrinkTo(usable, failed)).To(Succeed())
+	g.Expect(shrinkTo(failed)).To(MatchError(ContainSubstring("a usable Node was removed")))
+}

@@ -352,6 +352,16 @@ func TestPoolDoesNotShrinkWhileItsBookingsOrOverridesAreUnreadable(t *testing.T)
 	}
 }
 
+func TestUnreadableOverrideOfADisabledScheduleDelaysNoScaleDown(t *testing.T) {
+	disabled := sized(byDay, exactly(3))
+	disabled.disabled = true
+	s := settled(3, Size{}, disabled)
+	s.apply(write{variableSlot, spec{hours: byDay, inside: exactly(3), outside: exactly(1)}})
+	s.toggleOverridePermission()
+	s.waitUntil("19:00:00")
+	expectSizes(t, s, "18:00:00 1")
+}
+
 func TestCopyOfAHibernatedPoolKeepsItsSize(t *testing.T) {
 	s := settled(8, between(5, 30), hibernation)
 	s.waitUntil("20:00:00")

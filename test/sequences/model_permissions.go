@@ -36,9 +36,11 @@ func (s *Sequence) toggleOverridePermission() {
 	s.toggle("forbid the manager to read overrides", "let the manager read overrides", func(s *Setup) *bool { return &s.unreadable.overrides })
 }
 
-// lacksInputs reports whether the manager cannot read objects that may keep the pool running.
+// lacksInputs reports whether the manager cannot read objects that may keep the pool running. The override of a
+// disabled schedule has no effect.
 func (s Setup) lacksInputs() bool {
-	hasScheduledPool := [variableSlot]spec(s.schedules[:variableSlot]) != [variableSlot]spec{}
+	enabled := s.enabled()
+	hasScheduledPool := [variableSlot]spec(enabled[:variableSlot]) != [variableSlot]spec{}
 	lacksOverrides := s.unreadable.overrides && hasScheduledPool
 	return !s.controlPlane && (s.unreadable.bookings || lacksOverrides)
 }

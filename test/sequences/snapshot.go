@@ -71,6 +71,8 @@ type machine struct {
 	closed, ready, failed, protected, unknownNode bool
 	// detaching is true if the drain has ended, and the Machine waits for a volume.
 	cordoned, detaching bool
+	// markedByOthers is true if the autoscaler has set the delete-machine annotation.
+	markedByOthers bool
 }
 
 // The model marks Machines with these annotations.
@@ -124,19 +126,20 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
 		progress := scaledown.ShutdownOf(m)
 		s.machines = append(s.machines, machine{
-			uid:         m.UID,
-			terminating: m.DeletionTimestamp != nil,
-			outdated:    has(outdatedAnnotation),
-			idle:        has(idleAnnotation),
-			notified:    len(progress.Notices) > 0,
-			closed:      progress.Stage == scaledown.Closing,
-			ready:       conditions.IsTrue(m, clusterv1.MachineReadyCondition),
-			failed:      hasFailed(m),
-			gated:       has(gatedAnnotation),
-			cordoned:    has(cordonedAnnotation),
-			detaching:   isDetaching(m),
-			protected:   has(protectedAnnotation),
-			unknownNode: m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
+			uid:            m.UID,
+			terminating:    m.DeletionTimestamp != nil,
+			outdated:       has(outdatedAnnotation),
+			idle:           has(idleAnnotation),
+			notified:       len(progress.Notices) > 0,
+			closed:         progress.Stage == scaledown.Closing,
+			ready:          conditions.IsTrue(m, clusterv1.MachineReadyCondition),
+			failed:         hasFailed(m),
+			gated:          has(gatedAnnotation),
+			cordoned:       has(cordonedAnnotation),
+			detaching:      isDetaching(m),
+			markedByOthers: m.Annotations[clusterv1.DeleteMachineAnnotation] == "true",
+			protected:      has(protectedAnnotation),
+			unknownNode:    m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
 		})
 		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
 			s.ReadyNodes++
