@@ -23,6 +23,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 
@@ -41,6 +42,10 @@ func TestFindIgnoresResourcesOfOtherRuns(t *testing.T) {
 			_ = cmd.Process.Kill()
 			_ = cmd.Wait()
 		})
+
+		// Start can return before the kernel shows the environment of the new program.
+		environPath := fmt.Sprintf("/proc/%d/environ", cmd.Process.Pid)
+		g.Eventually(os.ReadFile, time.Minute).WithArguments(environPath).Should(ContainSubstring(mark))
 		return fmt.Sprintf("process %d, sleep", cmd.Process.Pid)
 	}
 	ours, others := run(mark), run(mark+"-of-another")
