@@ -191,6 +191,17 @@ func TestUnreadableScheduleNeitherEndsAFailingWindowNorHidesIt(t *testing.T) {
 	expectVerdictAt(t, s, "11:00:00", hasFailedWindow)
 }
 
+func TestUnreadableScheduleHidesNoFailingWindowIfThePoolShrinksBeforeItsNextStatus(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: atNight, inside: exactly(3), outside: exactly(1)})
+	s.lazyStatus = true
+	s.do("hosts fail").noBoots = true
+	expectVerdictAt(t, s, "02:00:00", "Problem/NodeMissing")
+	s.toggleOverridePermission()
+	s.waitUntil("09:00:00")
+	s.toggleOverridePermission()
+	expectVerdictAt(t, s, "11:00:00", hasFailedWindow)
+}
+
 func TestLossOfAPodIsReportedAtOnceWhileThePoolIsStillScaling(t *testing.T) {
 	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(1), drain: drainTimeout})
 	s.do("block drains").drainsBlocked = true
