@@ -59,9 +59,7 @@ func (v *Verdict) hasLastingProblem() bool {
 
 // hasMissedDeadline reports whether a pool has overdue Nodes or hosts, or lacked Nodes in its last window.
 func hasMissedDeadline(report v1alpha1.PoolStatus) bool {
-	failed := report.LastFailedWindow
-	lackedNodes := failed != nil && health.OfFailedWindow(*failed).Reason == v1alpha1.LastWindowFailedReason
-	return lackedNodes || outcome.Overdue(report.Outcome) != nil
+	return health.IsShortage(report.LastFailedWindow) || outcome.Overdue(report.Outcome) != nil
 }
 
 // Owners returns the object and its schedules, which an alert about the hosts can name.
