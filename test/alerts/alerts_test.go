@@ -149,6 +149,7 @@ func TestReleasedAlertsLinkToExistingSections(t *testing.T) {
 		"docs/monitoring.md#alerts",
 		"docs/monitoring.md#warn-before-a-cluster-sleeps",
 		"docs/operations/configuration.md#missing-crds-and-permissions",
+		"docs/reference/alerts.md",
 		"docs/reference/conditions.md",
 		"docs/security.md#authorization-during-upgrades",
 		"docs/troubleshooting.md#a-cluster-is-unreachable",
@@ -160,7 +161,6 @@ func TestReleasedAlertsLinkToExistingSections(t *testing.T) {
 		"docs/troubleshooting.md#a-pool-was-left-on",
 		"docs/troubleshooting.md#a-transition-is-late",
 		"docs/troubleshooting.md#an-object-has-no-status",
-		"docs/troubleshooting.md#most-nodes-are-unusable",
 		"docs/troubleshooting.md#most-nodes-are-unusable",
 		"docs/troubleshooting.md#no-machine-is-created",
 	} {
