@@ -33,13 +33,16 @@ var listings = []string{
 	"docs/reference/metrics.md", "docs/reference/rbac.md", "docs/reference/taint-ownership.md",
 }
 
+// releaseNotes grow with each release. If they counted, each release would displace a part of another page.
+const releaseNotes = "docs/reference/releases.md"
+
 func isInManual(page string) bool {
 	isForUsers := strings.HasPrefix(page, "docs/") && !strings.HasPrefix(page, "docs/development/")
-	return isForUsers && !slices.Contains(listings, page)
+	return isForUsers && page != releaseNotes && !slices.Contains(listings, page)
 }
 
 // The limit is on the total, because a limit for each page only moves text to other pages.
-func TestHandwrittenManualHasAtMost32000Words(t *testing.T) {
+func TestHandwrittenManualHasAtMost30000Words(t *testing.T) {
 	g := NewWithT(t)
 	pages, err := doctest.All()
 	g.Expect(err).NotTo(HaveOccurred())
@@ -52,5 +55,5 @@ func TestHandwrittenManualHasAtMost32000Words(t *testing.T) {
 		}
 	}
 	g.Expect(words).To(BeNumerically(">", 0))
-	g.Expect(words).To(BeNumerically("<=", 32000), `delete a paragraph that no reader can act on: see "Write documentation" in docs/development/README.md`)
+	g.Expect(words).To(BeNumerically("<=", 30000), `delete a paragraph that no reader can act on: see "Write documentation" in docs/development/README.md`)
 }
