@@ -3541,10 +3541,12 @@ spec:
                 properties:
                   labelsAndTaints:
                     description: |-
-                      labelsAndTaints gives the Machine the taints in the pool's spec.template.spec.taints, and the labels of that
-                      template that Cluster API copies to Nodes by default. The values in nodeTaints and machineTemplate.labels take
-                      precedence. Labels that would make the pool's selector match the Machine are left out. A change of this field or
-                      of the pool applies to the next Machine. Defaults to false.
+                      labelsAndTaints gives the Node the taints of the pool's Nodes, and the labels of the pool's Machine template that
+                      Cluster API copies to Nodes by default. The values in nodeTaints and machineTemplate.labels take precedence.
+                      Labels that would make the pool's selector match the Machine are left out, and so are the pool's shutdown taints.
+                      A change of this field or of the pool's Machine template applies to the next Machine. A change of nodeTaints in
+                      the pool's ScheduledPools or ClusterClass variable applies at once, so a new NoExecute taint evicts running Pods.
+                      Defaults to false.
                     type: boolean
                   machineDeployment:
                     description: |-
