@@ -92,12 +92,12 @@ type Plan struct {
 // error names a field under path and explains how to fix it. Some errors, such as an unknown time zone, cannot be
 // detected by the CRD's CEL rules and are only found here.
 //
-// If the schedule is disabled or invalid, the plan is never active and uses UTC. If it references a missing
+// If the schedule is disabled or invalid, the plan is never active. Without a valid time zone, it uses UTC. If it references a missing
 // SharedSchedule, only an override starts a Machine, which [Plan.At] enforces. If only exceptionsFrom is affected, the plan
 // can still have windows: [TrackWindows] only reports them, and [CloseWindows] also stops a Machine outside them.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
-	plan := &Plan{zone: time.UTC}
+	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC)}
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override
 	}
@@ -115,7 +115,6 @@ func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 
 	plan.halt = in.Halt
 	plan.invalidMachine = in.InvalidMachine
-	plan.zone = cmp.Or(resolved.zone, time.UTC)
 	plan.overrides = newOverrides(in, resolved.rules.sharedName)
 	if resolved.missing != "" {
 		plan.missing = resolved.missing
