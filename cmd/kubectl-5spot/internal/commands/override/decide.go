@@ -138,14 +138,17 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 }
 
 // checkEffective returns an error if the controller would ignore the override. That can depend on the requested state:
-// a ScheduledMachine with invalid Machine fields can be stopped, but not started.
+// a ScheduledMachine with invalid Machine fields can be stopped, but not started. A stop is also accepted while the spec
+// keeps the Machines off, because it applies as soon as a user reverts that field.
 func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) error {
 	result := target.PlanWith(o.overrideUntil(now.Add(time.Minute))).At(now)
 	disabled := result.Reason == v1alpha1.DisabledReason || result.Reason == v1alpha1.StoppedWhileDisabledReason
+	outlastsSwitch := o.state == v1alpha1.OverrideStopped && isSwitchedOff(result)
+
 	switch {
 	case disabled && o.state == v1alpha1.OverrideStarted:
 		return fmt.Errorf("the override would have no effect: %s. For a schedule that is off unless started, replace enabled: false and any windows with onDemand: true", result.Message)
-	case !schedule.Overridden(result.Reason):
+	case !schedule.Overridden(result.Reason) && !outlastsSwitch:
 		return fmt.Errorf("the override would have no effect: %s", result.Message)
 	case target.Paused:
 		return fmt.Errorf("the %s or its Cluster is paused, so an override would have no effect: unpause it first", target.Ref.Kind.Kind)
@@ -155,12 +158,22 @@ func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) e
 	return nil
 }
 
+// offSwitches describes the fields of a spec that keep the Machines off despite any override, by the reason of the state.
+var offSwitches = map[string]string{
+	v1alpha1.KillSwitchReason:           "spec.killSwitch is true",
+	v1alpha1.StoppedWhileDisabledReason: "the schedule is disabled",
+}
+
+func isSwitchedOff(state schedule.State) bool { return offSwitches[state.Reason] != "" }
+
 // decideStopWithoutEnd skips the current or next window, unless the user more likely means something else: to end an
 // earlier start or a Booking, to remove Machines that were added by hand, or to stop a Machine that is already stopping.
 func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.Time) (overrideChange, error) {
 	current, plan := target.PlanWith(target.Override), target.PlanWith(nil)
 	state, on := current.At(now), current.Active(now)
 	switch {
+	case isSwitchedOff(state):
+		return overrideChange{}, fmt.Errorf("the override has no default end time while %s: %w", offSwitches[state.Reason], cli.ErrEndRequired)
 	case state.Missing != "":
 		return overrideChange{}, fmt.Errorf("the override has no default end time while a SharedSchedule is missing: %w. %s", cli.ErrEndRequired, state.Missing)
 	case on && !plan.Active(now):
@@ -211,6 +224,9 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	change := overrideChange{override: o.overrideUntil(end)}
 	plan := target.PlanWith(change.override)
 	change.summary = describeState(plan, now)
+	if isSwitchedOff(plan.At(now)) {
+		change.summary += ", and at least until " + plan.When(end)
+	}
 	if before := target.PlanWith(target.Override).At(now); schedule.Overridden(before.Reason) {
 		change.summary += ". Previously " + strings.ToLower(before.Message[:1]) + before.Message[1:]
 	}
@@ -236,6 +252,9 @@ func describeState(plan *schedule.Plan, now time.Time) string {
 	}
 	if state.Wants == schedule.On && plan.StopsOnlyByOverride() {
 		return "on until it is stopped, although the override expires " + plan.When(state.Until)
+	}
+	if isSwitchedOff(state) {
+		return "off while " + offSwitches[state.Reason]
 	}
 	if state.Until.IsZero() {
 		return label + " indefinitely, according to the schedule"

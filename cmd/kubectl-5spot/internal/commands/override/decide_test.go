@@ -72,6 +72,17 @@ func withMachine(o *inputs.Objects) {
 	o.ScheduledMachine.Status.MachineRef = &v1alpha1.ObjectReference{}
 }
 
+func withKillSwitch(o *inputs.Objects) { o.ScheduledMachine.Spec.KillSwitch = true }
+
+// disabledHours returns office hours in Berlin that are disabled with whenDisabled: Stop.
+func disabledHours() v1alpha1.Schedule {
+	s := officeHours().Spec
+	s.Timezone = "Europe/Berlin"
+	s.Enabled = new(false)
+	s.WhenDisabled = v1alpha1.WhenDisabledStop
+	return s
+}
+
 func withSharedSchedule(o *inputs.Objects) {
 	o.ScheduledMachine.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "hours"}}
 	o.Shared = schedule.Shared{client.ObjectKeyFromObject(officeHours()): officeHours()}
@@ -169,6 +180,7 @@ func TestDecideOverride(t *testing.T) {
 		{"start until an invalid time", start("ten"), officeTarget(), noon, `error: "ten" is not a valid time: .*`},
 		{"start until a mistyped year", start("2062-12-28"), officeTarget(), noon, `Started.*\n.*\n.*\nWarning: the override lasts 36y, .*`},
 		{"start while disabled", start("22:00"), officeTarget(withSchedule(v1alpha1.Schedule{Enabled: new(false)})), noon, `error: .* with onDemand: true`},
+		{"start with killSwitch", start("22:00"), officeTarget(withKillSwitch), noon, `error: the override would have no effect: spec.killSwitch is true.*`},
 		{"start while paused", start("22:00"), officeTarget(func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }), noon, `error: .* is paused, .*`},
 		{"start without a template", start("22:00"), officeTarget(noTemplate), evening, `Started.*\n.*\nWarning: the Machine may not start until this is fixed: no template`},
 		{"start with an invalid spec", start("22:00"), officeTarget(invalid), evening, `error: the override would have no effect: The spec is invalid.*`},
@@ -226,6 +238,38 @@ func TestDecideOverride(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			NewWithT(t).Expect(decided(row.decide, row.target, row.now)).To(MatchRegexp("^" + row.want + "$"))
+		})
+	}
+}
+
+func TestStopWithAnEndIsAcceptedWhileTheSpecKeepsTheMachinesOff(t *testing.T) {
+	const tomorrow = "tomorrow 08:00"
+	paused := func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }
+
+	hours := officeHours()
+	hours.Spec = disabledHours()
+	shared := overrideTarget{Target: scheduled.SharedTarget(inputs.SharedObjects{SharedSchedule: hours})}
+	shared.members = []overrideTarget{officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared[client.ObjectKeyFromObject(hours)] = hours })}
+
+	for _, row := range []struct {
+		name, until string
+		target      overrideTarget
+		want        string // A regular expression for the whole result.
+	}{
+		{"killSwitch skips the grace period", tomorrow, officeTarget(withKillSwitch, withMachine),
+			`Stopped until Dec 22 08:00\noff while spec.killSwitch is true, and at least until Tue 2026-12-22 08:00 UTC\nThe Machine is deleted without a grace period.`},
+		{"a disabled schedule keeps its time zone", tomorrow, officeTarget(withSchedule(disabledHours())),
+			`Stopped until Dec 22 07:00\noff while the schedule is disabled, and at least until Tue 2026-12-22 08:00 CET.*`},
+		{"a disabled SharedSchedule stops its users", tomorrow, shared, `Stopped until Dec 22 07:00\n.*\nScheduledMachine office is off while the schedule is disabled.`},
+		{"the end has no default", "", officeTarget(withKillSwitch), `error: .* while spec.killSwitch is true: specify an end time, .*`},
+		{"a paused target is rejected", tomorrow, officeTarget(withKillSwitch, paused), `error: .* is paused, .*`},
+		{"a disabled schedule that keeps its Machine is rejected", tomorrow, officeTarget(withSchedule(v1alpha1.Schedule{Enabled: new(false)})),
+			`error: the override would have no effect: .*`},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			row.target.isBeingStopped = true
+			stop := &overrideOptions{state: v1alpha1.OverrideStopped, until: row.until}
+			NewWithT(t).Expect(decided(stop.decide, row.target, monday(12, 0))).To(MatchRegexp("^" + row.want + "$"))
 		})
 	}
 }

@@ -57,7 +57,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 			all.details = append(all.details, name+" is not affected, because it is paused.")
 		case member.hasOwnOverride(now):
 			all.details = append(all.details, name+" is not affected while it has its own override. "+state.Message)
-		case !schedule.IsScheduleReason(state.Reason):
+		case !t.commandAppliesIn(state):
 			all.details = append(all.details, name+" is not affected: "+state.Message)
 		default:
 			member.isBeingStopped = t.isBeingStopped
@@ -84,6 +84,11 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 	return all
 }
 
+// commandAppliesIn reports whether the command has a result to describe and to wait for, given the state after its change.
+func (t overrideTarget) commandAppliesIn(state schedule.State) bool {
+	return schedule.IsScheduleReason(state.Reason) || (t.isBeingStopped && isSwitchedOff(state))
+}
+
 // effectsOfPlan predicts what happens to a ScheduledMachine or ScheduledPool that follows plan.
 func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e overrideEffects) {
 	state := plan.At(now)
@@ -94,7 +99,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 		}
 		return overrideEffects{warnings: []string{warning}}
 	}
-	if !schedule.IsScheduleReason(state.Reason) {
+	if !t.commandAppliesIn(state) {
 		return e
 	}
 
@@ -180,6 +185,8 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 		return []string{"The Machine is being deleted."}
 	case !exists:
 		return nil
+	case sm.Spec.KillSwitch:
+		return []string{"The Machine is deleted without a grace period."}
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
 		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}

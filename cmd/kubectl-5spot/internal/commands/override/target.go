@@ -40,7 +40,7 @@ type overrideTarget struct {
 	scheduled.Target
 	// bySelector is true if the user selected the object with -l, --all or its Cluster instead of naming it.
 	bySelector bool
-	// isBeingStopped is true for the stop command, which alone may suggest stopping more.
+	// isBeingStopped is true for the stop command, which alone may suggest stopping more, and applies to a target that is switched off.
 	isBeingStopped bool
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
 	pools    []preview.PoolChange

@@ -97,6 +97,32 @@ func TestGoalOfAPoolComparesSizesWhileASharedScheduleIsMissing(t *testing.T) {
 	g.Expect(stopped.reached(sp)).To(BeTrue())
 }
 
+func TestGoalOfAStopWithKillSwitchIsReachedWithoutAMachine(t *testing.T) {
+	g := NewWithT(t)
+	target := officeTarget(withKillSwitch, withMachine)
+	g.Expect(target.effectsOf(overrideChange{}, monday(12, 0)).goals).To(BeEmpty(), "resume waits for nothing")
+
+	target.isBeingStopped = true
+	goals := target.effectsOf(overrideChange{}, monday(12, 0)).goals
+	g.Expect(goals).To(HaveLen(1))
+
+	sm := target.Object.(*v1alpha1.ScheduledMachine)
+	g.Expect(goals[0].reached(sm)).To(BeFalse())
+	sm.Status.MachineRef = nil
+	g.Expect(goals[0].reached(sm)).To(BeTrue())
+}
+
+func TestGoalOfAStopOfADisabledPoolIsReachedOnlyAtItsSize(t *testing.T) {
+	stopped := overrideTarget{}.goalFor(schedule.State{Wants: schedule.Off, Reason: v1alpha1.StoppedWhileDisabledReason})
+	for reason, want := range map[string]bool{v1alpha1.PoolAboveSizeReason: false, v1alpha1.PoolScalingDownReason: false, v1alpha1.PoolAtSizeReason: true} {
+		sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Conditions: []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: reason},
+			{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.StoppedWhileDisabledReason},
+		}}}
+		NewWithT(t).Expect(stopped.reached(sp)).To(Equal(want), reason)
+	}
+}
+
 func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
 	ref := selection.Ref{Kind: kinds.ScheduledMachine, Namespace: "default", Name: "batch-worker"}
