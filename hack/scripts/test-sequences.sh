@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the sequence tests with new seeds. "make test-sequences" runs this script. Arguments are passed to "go test".
 #
-# CHECKS is "basic" for the nightly search, or "all" for the full one, which also uses real servers.
+# CHECKS is "basic" or "failed-windows" for the two nightly searches, or "all" for the full one, which also uses real servers.
 # A sequence costs 30 times as much in one model as in another, so the models share MODEL_SECONDS equally.
 # SEQUENCES sets a number for each model instead, and REAL_SEQUENCES the number of pool sequences on real servers.
 set -euo pipefail
@@ -13,13 +13,21 @@ case ${CHECKS:-basic} in
     checks=-basic-checks
     real_sequences=${REAL_SEQUENCES:-0}
     models=$(grep -Ev 'TestSequencesOf(Writes|Taints)' <<< "$models") # These tests have no basic checks of their own.
+    stakes="The manager may remove a Machine, stop a Pod, lose a size or a taint, or misreport a ScheduledMachine's window."
+    ;;
+  failed-windows)
+    checks=-failed-window-checks
+    real_sequences=${REAL_SEQUENCES:-0}
+    models=$(grep '^test/sequences/sequences_test.go:' <<< "$models")
+    stakes="A pool's Warning about a failed window may be missing or needless."
     ;;
   all)
     checks=-basic-checks=false
     real_sequences=${REAL_SEQUENCES:-5}
+    stakes="The manager has a fault, or a check has rebuilt its state wrongly."
     ;;
   *)
-    echo "CHECKS is \"$CHECKS\": set it to basic or all" >&2
+    echo "CHECKS is \"$CHECKS\": set it to basic, failed-windows or all" >&2
     exit 2
     ;;
 esac
@@ -61,6 +69,7 @@ if ((real_sequences > 0)); then
 fi
 
 if ((${#reruns[@]} > 0)); then
+  echo "$stakes See \"Search with new seeds\" in docs/development/testing.md."
   printf 'Rerun: %s\n' "${reruns[@]}"
   exit 1
 fi

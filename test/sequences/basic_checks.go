@@ -22,7 +22,7 @@ import (
 )
 
 // The basic checks compare only two successive moments, and do not reconstruct the manager's state, such as the pool's
-// own size or a grace period. Checks that do so can raise false alarms with new seeds, so the nightly search skips
+// own size or a grace period. Checks that do so can raise false alarms with new seeds, so `make test-sequences` skips
 // them. Do not add exemptions to the basic checks.
 
 // change is the effect of one action or timer.

@@ -19,6 +19,7 @@ package sequences
 import (
 	"cmp"
 	"flag"
+	"fmt"
 	"runtime/debug"
 	"testing"
 
@@ -30,6 +31,8 @@ import (
 
 // sequenceCount is the number of sequences for each test. The build tag extended raises it.
 var sequenceCount = 50
+
+var failedWindowChecks = flag.Bool("failed-window-checks", false, "run only the checks of how the status reports failed windows")
 
 func TestMain(m *testing.M) {
 	utilruntime.Must(flag.Set("rapid.steps", "5"))
@@ -44,28 +47,39 @@ func verify(t *testing.T, report rapid.TB, s *Sequence) Trace {
 	if err != nil {
 		report.Fatalf("%v, after these steps:\n%s", err, trace)
 	}
-	check := trace.Check
-	if *property.BasicChecks {
-		check = trace.checkBasics
+
+	switch {
+	case *failedWindowChecks:
+		err = checkFailedWindows(trace)
+	case *property.BasicChecks:
+		err = trace.checkBasics()
+	default:
+		err = cmp.Or(trace.Check(), checkFailedWindows(trace), compareWithoutBookings(t, s, trace))
 	}
-	if err := check(); err != nil {
-		report.Fatal(err)
-	}
-	if err := cmp.Or(noSilentLoss(trace), noNeedlessFailure(trace)); err != nil {
-		report.Fatal(err)
-	}
-	regular, hasBookings := s.withoutBookings()
-	if !hasBookings || *property.BasicChecks {
-		return trace
-	}
-	regularTrace, err := regular.Run(t)
+
 	if err != nil {
-		report.Fatalf("without Bookings: %v, after these steps:\n%s", err, regularTrace)
-	}
-	if err := trace.checkAgainst(regularTrace); err != nil {
 		report.Fatal(err)
 	}
 	return trace
+}
+
+// checkFailedWindows has its own nightly search, because a violation means a wrong report instead of a wrong removal.
+func checkFailedWindows(trace Trace) error {
+	return cmp.Or(noSilentLoss(trace), noNeedlessFailure(trace))
+}
+
+// compareWithoutBookings runs a sequence again without its Bookings, and checks its trace against that run.
+func compareWithoutBookings(t *testing.T, s *Sequence, trace Trace) error {
+	regular, hasBookings := s.withoutBookings()
+	if !hasBookings {
+		return nil
+	}
+
+	regularTrace, err := regular.Run(t)
+	if err != nil {
+		return fmt.Errorf("without Bookings: %w, after these steps:\n%s", err, regularTrace)
+	}
+	return trace.checkAgainst(regularTrace)
 }
 
 func TestSequences(t *testing.T) {

@@ -57,7 +57,7 @@ func TestReleaseWorkflowWaitsForUpgradesButForNoRandomSearch(t *testing.T) {
 	g.Expect(workflow.Jobs["release"].Needs).To(ConsistOf("ci", "periodic"))
 	parts := strings.Fields(workflow.Jobs["periodic"].With.Parts)
 	g.Expect(parts).To(ContainElements("recovery", "e2e", "compat"))
-	g.Expect(parts).NotTo(ContainElement(BeElementOf("schedules", "sequences", "fuzz")))
+	g.Expect(parts).NotTo(ContainElement(BeElementOf("schedules", "sequences", "failed-windows", "fuzz")))
 }
 
 func TestMakeTakesTheRegistryFromTheRepository(t *testing.T) {
