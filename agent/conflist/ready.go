@@ -17,6 +17,7 @@ limitations under the License.
 package conflist
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"path/filepath"
@@ -110,20 +111,24 @@ func (k *Keeper) Stays() bool { return k.Steady() == nil }
 // is restored in the CNI configuration, Steady keeps failing until a later check finds it still there,
 // because another process may remove it again immediately.
 func (k *Keeper) Steady() error {
-	path, chained, err := k.inspect()
+	path, chained, fileErr := k.inspect()
 	runtime := k.lastRuntimeConfig()
 	if k.Ask != nil && runtime.queriedAt.IsZero() {
 		return errRuntimeNotQueried
 	}
+
 	// Report a wrong directory first. Errors in a directory that the runtime does not use are
 	// irrelevant.
-	if err := runtime.checkDirs(k.NodeDir, k.NodeBin, chained); err != nil {
+	dirErr := runtime.checkDirs(k.NodeDir, k.NodeBin, chained)
+	err := cmp.Or(dirErr, fileErr, k.checkEntry(path, chained))
+	if err == nil || runtime.hasLoadedEntry(chained) {
 		return err
 	}
-	if err != nil {
-		return err
-	}
+	return runtime.withConfDirAdvice(err, k.NodeDir, k.NodeBin)
+}
 
+// checkEntry returns an error if aether-cni is missing from the active configuration, or was just restored there.
+func (k *Keeper) checkEntry(path string, chained bool) error {
 	switch problem := k.currentProblem(); {
 	case problem.repairs >= maxConsecutiveRepairs:
 		return fmt.Errorf("cannot keep %s in %s: %w", agent.PluginType, path, errRepeatedlyRemoved)

@@ -43,6 +43,7 @@ const (
 var (
 	errRuntimeNotQueried = errors.New("the agent has not yet queried the container runtime for its CNI configuration")
 	errNotReloaded       = errors.New("the container runtime has not loaded the current CNI configuration; restart the runtime if this persists")
+	errWrongBinDir       = errors.New("set cniBinDir to that directory")
 )
 
 // runtimeConfig is the result of the latest query for the container runtime's CNI settings.
@@ -91,7 +92,13 @@ type Folder struct {
 	Root string
 }
 
-// matches reports whether a host path refers to this directory. It also compares path suffixes,
+// equals reports whether a host path is one of the two known paths of this directory.
+func (f Folder) equals(path string) bool {
+	path = filepath.Clean(path)
+	return path == filepath.Clean(f.Name) || path == f.Root
+}
+
+// matches reports whether a host path may refer to this directory. It also compares path suffixes,
 // because the container can neither follow the host's symlinks nor see the host's mount points.
 func (f Folder) matches(path string) bool {
 	path = filepath.Clean(path)
@@ -107,18 +114,47 @@ func (r runtimeConfig) checkDirs(dir, bin Folder, chained bool) error {
 	}
 
 	switch {
-	case chained && slices.Contains(r.reported.Loaded, agent.PluginType): // The runtime has loaded aether-cni, so there is no need to compare directories.
+	case r.hasLoadedEntry(chained):
 		return nil
 	case !dir.matches(r.reported.ConfDir):
 		err := fmt.Errorf("the container runtime reads its CNI configuration from %s; set cniConfDir to that directory", r.reported.ConfDir)
-		if binErr := checkBinDir(*r.reported, bin); binErr != nil {
-			err = fmt.Errorf("%w; in addition, %w", err, binErr)
-		}
-		return err
+		return r.withBinDirAdvice(err, bin)
 	case chained && r.reported.Loaded != nil:
 		return fmt.Errorf("%s: %w", r.reported.ConfDir, errNotReloaded)
 	}
 	return nil
+}
+
+// hasLoadedEntry reports whether both the agent's directory and the container runtime have aether-cni. The paths of
+// their directories then need no comparison.
+func (r runtimeConfig) hasLoadedEntry(chained bool) bool {
+	return chained && r.reported != nil && slices.Contains(r.reported.Loaded, agent.PluginType)
+}
+
+// withConfDirAdvice adds the container runtime's configuration directory to an error, if only its suffix matches dir.
+// That path can be the target of a symlink, or another directory, such as /var/lib/rancher/k3s/agent/etc/cni/net.d.
+func (r runtimeConfig) withConfDirAdvice(err error, dir, bin Folder) error {
+	matchesOnlySuffix := r.reported != nil && dir.matches(r.reported.ConfDir) && !dir.equals(r.reported.ConfDir)
+	if !matchesOnlySuffix {
+		return err
+	}
+
+	advice := fmt.Errorf("the container runtime reads its CNI configuration from %s; set cniConfDir to that directory, unless %s is a link to it",
+		r.reported.ConfDir, dir.Name)
+	if !errors.Is(err, errWrongBinDir) {
+		advice = r.withBinDirAdvice(advice, bin)
+	}
+	return fmt.Errorf("%w. The error with the current settings is: %w", advice, err)
+}
+
+// withBinDirAdvice adds the container runtime's binary directories to an error about its configuration directory,
+// unless bin is one of them. A matching suffix is not enough, because the directory of MicroK8s ends in /opt/cni/bin.
+func (r runtimeConfig) withBinDirAdvice(err error, bin Folder) error {
+	dirs := r.reported.PluginDirs
+	if len(dirs) == 0 || bin == (Folder{}) || slices.ContainsFunc(dirs, bin.equals) {
+		return err
+	}
+	return fmt.Errorf("%w; in addition, %w", err, binDirError(dirs))
 }
 
 // checkBinDir returns an error if bin is known not to be one of the container runtime's CNI binary
@@ -127,7 +163,11 @@ func checkBinDir(reported criconfig.Config, bin Folder) error {
 	if len(reported.PluginDirs) == 0 || bin == (Folder{}) || slices.ContainsFunc(reported.PluginDirs, bin.matches) {
 		return nil
 	}
-	return fmt.Errorf("the container runtime loads CNI plugins from %s; set cniBinDir to that directory", strings.Join(reported.PluginDirs, " or "))
+	return binDirError(reported.PluginDirs)
+}
+
+func binDirError(runtimeDirs []string) error {
+	return fmt.Errorf("the container runtime loads CNI plugins from %s; %w", strings.Join(runtimeDirs, " or "), errWrongBinDir)
 }
 
 // activeCandidates returns the configuration file that the container runtime is assumed to use. For

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -34,10 +35,18 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
+// The directories that the container runtimes of two distributions report. k3sConf and microK8sBin end in the default paths.
+const (
+	k3sConf      = "/var/lib/rancher/k3s/agent/etc/cni/net.d"
+	k3sBin       = "/var/lib/rancher/k3s/data/cni"
+	microK8sConf = "/var/snap/microk8s/7589/args/cni-network"
+	microK8sBin  = "/var/snap/microk8s/7589/opt/cni/bin"
+)
+
 // The agent's directories are compared with those that the container runtime reports.
 func TestCheckDirsReportsMismatchWithRuntime(t *testing.T) {
 	usual := Folder{Name: "/etc/cni/net.d", Root: "/etc/cni/net.d"}
-	bin := Folder{Name: "/opt/cni/bin"}
+	bin := Folder{Name: "/opt/cni/bin", Root: "/opt/cni/bin"}
 	ours, others := []string{"bridge", agent.PluginType}, []string{"bridge"}
 	for _, row := range []struct {
 		name     string
@@ -47,13 +56,13 @@ func TestCheckDirsReportsMismatchWithRuntime(t *testing.T) {
 	}{
 		{"directories match", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: ours}, true, ""},
 		{"CRI-O reports no loaded plugins", cri.Config{ConfDir: "/etc/cni/net.d/"}, true, ""},
-		{"different configuration directory", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, true,
-			"the container runtime reads its CNI configuration from /k3s/net.d; set cniConfDir to that directory"},
-		{"both directories differ", cri.Config{ConfDir: "/k3s/net.d", PluginDirs: []string{"/k3s/bin"}, Loaded: others}, false,
-			"set cniConfDir to that directory; in addition, the container runtime loads CNI plugins from /k3s/bin; set cniBinDir to that directory"},
-		{"different directory, plugin not chained", cri.Config{ConfDir: "/k3s/net.d", Loaded: others}, false, "set cniConfDir to that directory"},
-		{"different directory with CRI-O", cri.Config{ConfDir: "/k3s/net.d"}, true, "set cniConfDir to that directory"},
-		{"different directory with a leftover entry", cri.Config{ConfDir: "/k3s/net.d", Loaded: ours}, false, "set cniConfDir to that directory"},
+		{"different configuration directory", cri.Config{ConfDir: microK8sConf, Loaded: others}, true,
+			"the container runtime reads its CNI configuration from " + microK8sConf + "; set cniConfDir to that directory"},
+		{"both directories differ", cri.Config{ConfDir: microK8sConf, PluginDirs: []string{microK8sBin}, Loaded: others}, false,
+			"set cniConfDir to that directory; in addition, the container runtime loads CNI plugins from " + microK8sBin + "; set cniBinDir to that directory"},
+		{"different directory, plugin not chained", cri.Config{ConfDir: microK8sConf, Loaded: others}, false, "set cniConfDir to that directory"},
+		{"different directory with CRI-O", cri.Config{ConfDir: microK8sConf}, true, "set cniConfDir to that directory"},
+		{"different directory with a leftover entry", cri.Config{ConfDir: microK8sConf, Loaded: ours}, false, "set cniConfDir to that directory"},
 		{"same directory through an unresolvable symlink", cri.Config{ConfDir: "/link/net.d", Loaded: ours}, true, ""},
 		{"plugin chained but not loaded", cri.Config{ConfDir: "/etc/cni/net.d", Loaded: others}, true,
 			"/etc/cni/net.d: the container runtime has not loaded the current CNI configuration"},
@@ -74,6 +83,56 @@ func TestCheckDirsReportsMismatchWithRuntime(t *testing.T) {
 	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/usr/lib/cni/", "/opt/cni/bin/"}}, bin)).To(Succeed())
 	g.Expect(checkBinDir(cri.Config{}, bin)).To(Succeed())
 	g.Expect(checkBinDir(cri.Config{PluginDirs: []string{"/a", "/b"}}, bin)).To(MatchError("the container runtime loads CNI plugins from /a or /b; set cniBinDir to that directory"))
+}
+
+func TestSteadyNamesTheRuntimeDirectoryIfOnlyItsSuffixMatches(t *testing.T) {
+	const usualConf, usualBin = "/etc/cni/net.d", "/opt/cni/bin"
+	usual := Folder{Name: usualConf, Root: usualConf}
+	ofK3s := Folder{Name: k3sConf, Root: k3sConf}
+	link := Folder{Name: usualConf, Root: k3sConf}
+	linkToOtherDisk := Folder{Name: usualConf, Root: strings.TrimPrefix(k3sConf, "/var")}
+
+	k3s := cri.Config{ConfDir: k3sConf, PluginDirs: []string{k3sBin}, Loaded: []string{"flannel"}}
+	k3sWithAether := cri.Config{ConfDir: k3sConf, PluginDirs: []string{k3sBin}, Loaded: []string{"flannel", agent.PluginType}}
+	kubeadm := cri.Config{ConfDir: usualConf, PluginDirs: []string{usualBin}, Loaded: []string{"flannel"}}
+
+	for name, row := range map[string]struct {
+		reported  cri.Config
+		dir       Folder
+		bin, file string
+		want      error
+		// confAdvice and binAdvice count how often the message asks to set each field to the runtime's directory.
+		confAdvice, binAdvice int
+	}{
+		"the defaults on k3s":               {k3s, usual, usualBin, "", ErrNone, 1, 1},
+		"an unused file":                    {k3s, usual, usualBin, plain, errWrongBinDir, 1, 1},
+		"an unused file with cniBinDir set": {k3s, usual, k3sBin, chained, errNotReloaded, 1, 0},
+		"the settings for k3s elsewhere":    {kubeadm, ofK3s, k3sBin, "", ErrNone, 1, 1},
+		"the right settings without a CNI":  {k3s, ofK3s, k3sBin, "", ErrNone, 0, 0},
+		"a link without a CNI":              {k3s, link, k3sBin, "", ErrNone, 0, 0},
+		"a working link":                    {k3sWithAether, linkToOtherDisk, k3sBin, chained, nil, 0, 0},
+		"a working link and another fault":  {k3sWithAether, linkToOtherDisk, usualBin, chained, errWrongBinDir, 0, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			k := &Keeper{Dir: t.TempDir(), Bin: t.TempDir(), NodeDir: row.dir, NodeBin: Folder{Name: row.bin, Root: row.bin}}
+			k.runtimeConfig.reported = &row.reported
+			write(t, filepath.Join(k.Bin, agent.PluginType), "")
+			if row.file != "" {
+				write(t, filepath.Join(k.Dir, "87-podman-bridge.conflist"), row.file)
+			}
+
+			err := k.Steady()
+			if row.want == nil {
+				g.Expect(err).NotTo(HaveOccurred())
+				return
+			}
+			g.Expect(err).To(MatchError(row.want))
+			message := err.Error()
+			g.Expect(strings.Count(message, "from "+row.reported.ConfDir+"; set cniConfDir")).To(Equal(row.confAdvice), message)
+			g.Expect(strings.Count(message, "from "+row.reported.PluginDirs[0]+"; set cniBinDir")).To(Equal(row.binAdvice), message)
+		})
+	}
 }
 
 func TestFolderMatchesNameOrMountSource(t *testing.T) {
@@ -127,12 +186,15 @@ func TestKeeperTrustsTheRuntimeOverFiles(t *testing.T) {
 	dir, path := newConfDir(t)
 	write(t, path, chained)
 	loaded := []string{"bridge", agent.PluginType}
-	r := &fakeRuntime{response: cri.Config{ConfDir: "/k3s/net.d", Loaded: []string{"flannel"}}}
+	r := &fakeRuntime{response: cri.Config{ConfDir: k3sConf, Loaded: []string{"flannel"}}}
 	clock := clocktesting.NewFakeClock(time.Now())
 	g.Expect((&Keeper{Dir: dir, Ask: r.ask}).Ready()).To(MatchError(errRuntimeNotQueried))
-	k := startKeeper(t, dir, func(k *Keeper) { k.Ask, k.Clock, k.NodeDir = r.ask, clock, Folder{Name: "/etc/cni/net.d"} })
+	k := startKeeper(t, dir, func(k *Keeper) {
+		k.Ask, k.Clock = r.ask, clock
+		k.NodeDir = Folder{Name: "/etc/cni/net.d", Root: "/etc/cni/net.d"}
+	})
 	g.Eventually(clock.HasWaiters, timeouts.Unit).Should(BeTrue())
-	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from /k3s/net.d; set cniConfDir to that directory")))
+	g.Expect(k.Ready()).To(MatchError(ContainSubstring("from " + k3sConf + "; set cniConfDir to that directory")))
 	g.Expect(r.times()).To(Equal(1))
 
 	r.set(cri.Config{ConfDir: "/etc/cni/net.d", Loaded: loaded}, nil)
