@@ -52,3 +52,27 @@ func TestJudgeObjectNamesTheCauseWhileNoAgentIsReady(t *testing.T) {
 		NewWithT(t).Expect(JudgeObject(i, began.Add(row.age))).To(Equal(row.want), name)
 	}
 }
+
+func TestJudgeObjectAddsTheCauseOfUnreadyAgentsToBypassedPods(t *testing.T) {
+	began := metav1.Now()
+	const advice, cause = "Recreate them", "the image is missing"
+	for name, row := range map[string]struct {
+		unready     string
+		readyAgents int32
+		age         time.Duration
+		want        Finding
+	}{
+		"some agents fail":        {v1alpha1.AgentsReadyCondition, 2, 3 * time.Minute, Warning.Because("PodsBypassed", advice+". The agents are not Ready: "+cause)},
+		"some agents are overdue": {v1alpha1.AgentsReadyCondition, 2, time.Hour, Problem.Because("Starting", cause)},
+		"only the guard fails":    {v1alpha1.GuardReadyCondition, 5, 3 * time.Minute, Warning.Because("PodsBypassed", advice)},
+	} {
+		i := &v1alpha1.AetherInstallation{}
+		i.Status.Agents = v1alpha1.AgentCount{Desired: new(int32(5)), Ready: &row.readyAgents}
+		i.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: "Starting", Message: cause, LastTransitionTime: began},
+			{Type: row.unready, Status: metav1.ConditionFalse, Reason: "Starting", Message: cause},
+			{Type: "PodsBypassed", Status: metav1.ConditionTrue, Reason: "PodsBypassed", Message: advice},
+		}
+		NewWithT(t).Expect(JudgeObject(i, began.Add(row.age))).To(Equal(row.want), name)
+	}
+}

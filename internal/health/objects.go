@@ -137,6 +137,8 @@ const (
 	// withdrawHint precedes the cause, which can be longer than a verdict.
 	withdrawHint = "New Nodes can stay gated until an agent is Ready. To withdraw Aether, remove the Cluster's label that the AetherAddon selects, " +
 		"or delete the AetherAddon. Cause: "
+	// podsBypassedReason is repeated here, because importing package aether would link kustomize into every reader.
+	podsBypassedReason = "PodsBypassed"
 )
 
 func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
@@ -152,6 +154,11 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 	// Recreating bypassed Pods cannot help without an agent, so the cause replaces that advice.
 	if hasNoAgent && !f.IsPause() && (isLate || f.NeedsAttention()) {
 		return max(f.Health, Warning).Because(ready.Reason, withdrawHint+ready.Message)
+	}
+
+	// The advice for bypassed Pods is to wait for the agents, so add what they are waiting for.
+	if f.Reason == podsBypassedReason && conditions.IsFalse(i, v1alpha1.AgentsReadyCondition) {
+		f.Message += ". The agents are not Ready: " + conditions.GetMessage(i, v1alpha1.AgentsReadyCondition)
 	}
 	return f
 }
