@@ -153,11 +153,12 @@ func retryIfNoAgent(err error) error {
 }
 
 // noAgentHint returns the remedies for an unreachable agent, which users read in a Pod's Events.
-// The plugin cannot tell whether the agent is down or Aether was uninstalled while this host was offline.
+// The plugin cannot tell whether the agent is down, or the host has kept the files of an earlier installation.
 // containerd does not notice a deleted drop-in. Deleting agent.EntryFile afterwards makes it reload its configuration.
 func noAgentHint() string {
 	return fmt.Sprintf("The kubelet retries until the agent responds. Check the agent with: kubectl get pods -o wide -n %[1]s -l %[2]s=%[3]s. "+
-		"If Aether was uninstalled while this host was offline, go to the host's CNI configuration directory, usually /etc/cni/net.d. "+
+		"If this cluster has no Aether, the host missed the uninstall or came from another cluster. "+
+		"In that case, go to the host's CNI configuration directory, usually /etc/cni/net.d. "+
 		"There, delete the plugin entry of type %[4]s from any .conflist file that has it, and run `rm -f */zz-%[4]s.conf %[5]s`. Then delete the file %[6]s",
 		agent.Namespace, agent.NameLabel, agent.Name, agent.PluginType, agent.EntryFile, os.Args[0])
 }

@@ -43,6 +43,7 @@ func TestPluginWhileAgentIsDown(t *testing.T) {
 		g.Expect(err).To(MatchError(And(
 			ContainSubstring("the Aether agent on this node does not answer on "+socketPath()+": no agent has started since the node booted"),
 			ContainSubstring("kubectl get pods -o wide -n aether-system -l app.kubernetes.io/name=aether-agent"),
+			ContainSubstring("missed the uninstall or came from another cluster"),
 			ContainSubstring("delete the plugin entry of type aether-cni"),
 			ContainSubstring("delete the file "+pluginPath()))))
 		g.Expect(r.DelNetworkList(t.Context(), r.list, pod)).To(Succeed())

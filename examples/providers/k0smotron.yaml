@@ -1,5 +1,6 @@
 # An existing host that k0smotron joins to the Cluster over SSH. See docs/how-to/providers.md.
-# Replace the address and the uppercase placeholder. With k0smotron 1.x, use v1beta1 for both objects.
+# Replace the address and the uppercase placeholder. With k0smotron 1.x, use v1beta1 for both objects,
+# and rename preK0sCommands to preStartCommands.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -17,6 +18,10 @@ spec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: K0sWorkerConfig
     spec:
+      # Remove the files that Aether may have left in an earlier window, unless the host is still joined.
+      # Without Aether's agent, they keep Pods from starting.
+      preK0sCommands:
+      - test -e /var/lib/k0s/kubelet.conf || rm -f /etc/cni/net.d/*/zz-aether-cni.conf /etc/cni/net.d/.aether-cni-entry || true
       # holdUntilTainted needs the Node to register with this taint.
       args: ["--taints=startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule"]
       # The Node is named after the Machine. To use the hostname instead, set useSystemHostname: true.
