@@ -38,7 +38,7 @@ type layer struct{ name, pattern string }
 // that layer and those below it. docs/development/code-layout.md has the diagram.
 var layers = []layer{
 	{"API and basics", `api/.*|config|internal/(aether(/names)?|health/lateness|instants|kube/(capi|codec|fields|memo|object|onepass|parent|queue|requeue|retry)|process/.*|schedule/timezone|view/(money|overview/webpage))`},
-	{"rules", `internal/(gate|health(/outcome)?|schedule(/pause)?|taints|variables(/definitions)?)`},
+	{"rules", `internal/(gate|health(/outcome)?|schedule(/pause)?|taints(/registration)?|variables(/definitions)?)`},
 	{"cluster access", `internal/(kube/availability|machine/stuck|overrides|schedule/(bookings|inputs)|status|workload(/.*)?)`},
 	{"shared features", `internal/(index|machine/(leftbehind|shutdown)|nodes|pool(/.*)?|view/(diagnosis|overview))`},
 	{"Aether's components", `agent(/.*)?`},

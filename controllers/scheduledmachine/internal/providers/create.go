@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 )
 
 // CheckContract returns an error unless the CRD of the kind has a Cluster API contract label. Without this
@@ -69,7 +70,7 @@ func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Sour
 		return nil, nil, err
 	}
 	if c.Hash.Hold {
-		if err := addPendingTaint(obj); err != nil {
+		if err := registration.AddPendingTaint(obj); err != nil {
 			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.SpecField(), obj.GetKind(), err)
 		}
 	}

@@ -18,7 +18,6 @@ package providers
 
 import (
 	"encoding/json"
-	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -27,11 +26,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// This file and quirks_hosts.go contain all behavior that is specific to a bootstrap or infrastructure provider.
+// This file and quirks_hosts.go contain all behavior that is specific to a bootstrap or infrastructure provider, except
+// for the pending taint, which the package registration adds.
 
 // ClaimKind returns Metal3DataClaim for a Metal3Machine, and false for other infrastructure kinds. The claim
 // has the same name as the Metal3Machine, so the next Machine would reuse it if it were not deleted first.
@@ -113,75 +111,5 @@ func WorkerVersion(controlPlane string) string {
 	return strings.Replace(withoutPatch.ReplaceAllString(controlPlane, "v${1}.0"), "-k0s.", "+k0s.", 1)
 }
 
-// supportsPendingTaint reports whether addPendingTaint can modify bootstrap objects of this kind.
+// supportsPendingTaint reports whether AddPendingTaint can modify bootstrap objects of this kind.
 func supportsPendingTaint(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
-
-// registerWithTaintsArg is the kubelet argument that lists the taints with which a Node registers.
-const registerWithTaintsArg = "register-with-taints"
-
-// addPendingTaint changes a KubeadmConfig so that its Node registers with the holdUntilTainted startup taint
-// in addition to the user's taints. The taint is never added twice, because the kubelet rejects duplicates.
-//
-// kubeadm passes nodeRegistration.taints to the kubelet as --register-with-taints, unless kubeletExtraArgs
-// contains that argument. In that case kubeadm ignores the list, so the taint is added to the argument.
-func addPendingTaint(config *unstructured.Unstructured) error {
-	registration := config.Object
-	for _, name := range []string{"spec", "joinConfiguration", "nodeRegistration"} {
-		nested, ok := registration[name].(map[string]any)
-		if !ok && registration[name] != nil {
-			return errors.New(name + " must be an object")
-		}
-		if nested == nil {
-			nested = map[string]any{}
-			registration[name] = nested
-		}
-		registration = nested
-	}
-
-	switch args := registration["kubeletExtraArgs"].(type) {
-	case map[string]any: // In v1beta1, the arguments are a map from name to value.
-		if value, ok := args[registerWithTaintsArg].(string); ok {
-			args[registerWithTaintsArg] = appendPendingTaint(value)
-			return nil
-		}
-	case []any: // In v1beta2, the arguments are a list of name and value pairs with unique names.
-		for _, item := range args {
-			arg, _ := item.(map[string]any)
-			if value, ok := arg["value"].(string); ok && arg["name"] == registerWithTaintsArg {
-				arg["value"] = appendPendingTaint(value)
-				return nil
-			}
-		}
-	}
-
-	taints, ok := registration["taints"].([]any)
-	if !ok && registration["taints"] != nil {
-		return errors.New("nodeRegistration.taints must be a list")
-	}
-
-	const effect = string(corev1.TaintEffectNoSchedule)
-	if !slices.ContainsFunc(taints, func(item any) bool {
-		taint, _ := item.(map[string]any)
-		return taint["key"] == v1alpha1.PendingTaint && taint["effect"] == effect
-	}) {
-		registration["taints"] = append(taints, map[string]any{"key": v1alpha1.PendingTaint, "effect": effect})
-	}
-	return nil
-}
-
-// appendPendingTaint adds the holdUntilTainted startup taint to a comma-separated list of key[=value]:Effect
-// entries, unless the list already contains it.
-func appendPendingTaint(list string) string {
-	const pending = v1alpha1.PendingTaint + ":" + string(corev1.TaintEffectNoSchedule)
-	if list == "" {
-		return pending
-	}
-
-	for taint := range strings.SplitSeq(list, ",") {
-		keyAndValue, effect, _ := strings.Cut(taint, ":")
-		if key, _, _ := strings.Cut(keyAndValue, "="); key+":"+effect == pending {
-			return list
-		}
-	}
-	return list + "," + pending
-}

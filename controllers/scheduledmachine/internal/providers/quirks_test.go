@@ -17,14 +17,12 @@ limitations under the License.
 package providers
 
 import (
-	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -49,36 +47,6 @@ func TestProviderSecretNames(t *testing.T) {
 			kind := schema.GroupKind{Kind: row.bootstrap}
 			g.Expect(BootstrapSecretName(sm, kind)).To(Equal(row.data))
 			g.Expect(UserDataSecretName(sm, kind, row.infrastructure)).To(Equal(row.userData))
-		})
-	}
-}
-
-func TestAddPendingTaint(t *testing.T) {
-	const pending, own = `{key: PENDING, effect: NoSchedule}`, `{key: a, value: b, effect: NoExecute}`
-	v1beta1 := func(value string) string { return `kubeletExtraArgs: {v: "2", register-with-taints: "` + value + `"}` }
-	v1beta2 := func(value string) string {
-		return `kubeletExtraArgs: [{name: v, value: "2"}, {name: register-with-taints, value: "` + value + `"}]`
-	}
-	for name, row := range map[string]struct{ registration, want string }{
-		"no taints":                            {``, `taints: [` + pending + `]`},
-		"null taints":                          {`taints: null`, `taints: [` + pending + `]`},
-		"the user's taints":                    {`taints: [` + own + `]`, `taints: [` + own + `, ` + pending + `]`},
-		"already in the list":                  {`taints: [` + pending + `]`, `taints: [` + pending + `]`},
-		"same key, other effect":               {`taints: [{key: PENDING, effect: PreferNoSchedule}]`, `taints: [{key: PENDING, effect: PreferNoSchedule}, ` + pending + `]`},
-		"unrelated argument":                   {`kubeletExtraArgs: {v: "2"}`, `kubeletExtraArgs: {v: "2"}, taints: [` + pending + `]`},
-		"v1beta1 argument":                     {v1beta1("a=b:NoExecute"), v1beta1("a=b:NoExecute,PENDING:NoSchedule")},
-		"v1beta2 argument":                     {v1beta2("a=b:NoExecute"), v1beta2("a=b:NoExecute,PENDING:NoSchedule")},
-		"already in the argument":              {v1beta2("PENDING=x:NoSchedule,a:NoExecute"), v1beta2("PENDING=x:NoSchedule,a:NoExecute")},
-		"an empty argument overrides the list": {v1beta2("") + `, taints: [` + own + `]`, v1beta2("PENDING:NoSchedule") + `, taints: [` + own + `]`},
-	} {
-		t.Run(name, func(t *testing.T) {
-			manifest := func(registration string) string {
-				return `spec: {joinConfiguration: {nodeRegistration: {` + strings.ReplaceAll(registration, "PENDING", v1alpha1.PendingTaint) + `}}}`
-			}
-			g, config := NewWithT(t), &unstructured.Unstructured{}
-			g.Expect(yaml.Unmarshal([]byte(manifest(row.registration)), &config.Object)).To(Succeed())
-			g.Expect(addPendingTaint(config)).To(Succeed())
-			g.Expect(yaml.Marshal(config.Object)).To(MatchYAML(manifest(row.want)))
 		})
 	}
 }

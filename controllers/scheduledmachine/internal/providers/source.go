@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package providers reads, builds and creates the bootstrap and infrastructure objects of a ScheduledMachine.
-// quirks.go and quirks_hosts.go hold all behavior that is specific to one provider.
+// quirks.go and quirks_hosts.go hold the behavior that is specific to one provider.
 package providers
 
 import (
