@@ -31,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 )
 
 // HoldWarningAfter is how long a Node may have the holdUntilTainted startup taint before that is reported as
@@ -100,14 +101,23 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 		return
 	}
 
+	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
+		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/api/node-taints.md)",
+		node.Name, v1alpha1.PendingTaint, d.remedyForMissedHold()))
+}
+
+// remedyForMissedHold explains how the next Node gets the holdUntilTainted startup taint.
+func (d *Declaration) remedyForMissedHold() string {
 	remedy := "Add that taint to the bootstrap configuration"
 	if d.BootstrapFromPool { // Nothing would remove the taint from the pool's own Nodes.
 		remedy = "Remove spec.holdUntilTainted, or set spec.bootstrapRef to a template of your own that has that taint. Do not add it to the pool's template"
 	}
-	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
-		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/api/node-taints.md). "+
-			"A KubeadmConfig gets it automatically if holdUntilTainted is true when the Machine is created",
-		node.Name, v1alpha1.PendingTaint, remedy))
+
+	kind := d.Machine.Spec.Bootstrap.ConfigRef.GroupKind()
+	if OfScheduledMachine(d.Machine) && registration.Supports(kind) {
+		return fmt.Sprintf("The %s of the next Machine gets it automatically, unless a worker profile, a file or a command can set the Node's taints. In that case: %s", kind.Kind, remedy)
+	}
+	return fmt.Sprintf("%s. Only the %s of a ScheduledMachine gets it automatically", remedy, registration.SupportedKinds())
 }
 
 // reportHold updates the NodeHeld condition, which reports that the holdUntilTainted startup taint is

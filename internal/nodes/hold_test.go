@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -165,6 +166,20 @@ func TestCheckRegistrationNeverAdvisesEditingTheTemplateOfAPool(t *testing.T) {
 		d := newDeclaration()
 		d.HoldUntilTainted = true
 		d.BootstrapFromPool = isFromPool
+		d.checkRegistration(readyNode("a", "host://1"))
+		NewWithT(t).Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring(want))
+	}
+}
+
+func TestCheckRegistrationPromisesTheTaintOnlyForASupportedKind(t *testing.T) {
+	for kind, want := range map[string]string{
+		"K0sWorkerConfig": "keep Pods off it. The K0sWorkerConfig of the next Machine gets it automatically, unless a worker profile",
+		"TalosConfig":     "Only the K0sWorkerConfig, KThreesConfig, KubeadmConfig or RKE2Config of a ScheduledMachine gets it",
+	} {
+		d := newDeclaration()
+		d.HoldUntilTainted = true
+		d.Machine.OwnerReferences = []metav1.OwnerReference{{Kind: "ScheduledMachine", Controller: new(true)}}
+		d.Machine.Spec.Bootstrap.ConfigRef = clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: kind}
 		d.checkRegistration(readyNode("a", "host://1"))
 		NewWithT(t).Expect(conditions.GetMessage(d.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring(want))
 	}

@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
@@ -101,16 +102,25 @@ func reservations(value any) (found []map[string]any) {
 	return found
 }
 
+// getsPendingTaint reports whether the manager adds the pending taint to a bootstrap object, or to a template's clone.
+func getsPendingTaint(kind, spec any) bool {
+	config := &unstructured.Unstructured{Object: map[string]any{"spec": spec}}
+	config.SetAPIVersion("bootstrap.cluster.x-k8s.io/v1beta2")
+	config.SetKind(strings.TrimSuffix(fmt.Sprint(kind), "Template"))
+	isHeld, err := registration.AddPendingTaint(config)
+	return isHeld && err == nil
+}
+
 // bootstrapLacksPendingTaint reports whether a spec's bootstrap configuration should set the pending taint but does
-// not. kubeadm configurations are exempt. It looks for a referenced template in the given documents.
+// not. It looks for a referenced template in the given documents.
 func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
 	if embedded, ok := spec["bootstrapSpec"].(map[string]any); ok {
-		return embedded["kind"] != "KubeadmConfig" && !hasPendingTaint(embedded)
+		return !getsPendingTaint(embedded["kind"], embedded["spec"]) && !hasPendingTaint(embedded)
 	}
 	ref, ok := spec["bootstrapRef"].(map[string]any)
 	if spec["clusterName"] == "workload-2" { // The pools of this Cluster have the patches of the example class.
 		ref = map[string]any{"kind": "ClusterClass", "name": "example"}
-	} else if !ok || ref["kind"] == "KubeadmConfigTemplate" {
+	} else if !ok || getsPendingTaint(ref["kind"], nil) {
 		return false
 	}
 	return !slices.ContainsFunc(documents, func(document string) bool {

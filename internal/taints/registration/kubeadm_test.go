@@ -27,7 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestAddPendingTaint(t *testing.T) {
+func TestAddToKubeadmKeepsTheUsersTaints(t *testing.T) {
 	const pending, own = `{key: PENDING, effect: NoSchedule}`, `{key: a, value: b, effect: NoExecute}`
 	v1beta1 := func(value string) string { return `kubeletExtraArgs: {v: "2", register-with-taints: "` + value + `"}` }
 	v1beta2 := func(value string) string {
@@ -51,7 +51,7 @@ func TestAddPendingTaint(t *testing.T) {
 			}
 			g, config := NewWithT(t), &unstructured.Unstructured{}
 			g.Expect(yaml.Unmarshal([]byte(manifest(row.registration)), &config.Object)).To(Succeed())
-			g.Expect(AddPendingTaint(config)).To(Succeed())
+			g.Expect(addToKubeadm(config.Object)).To(BeTrue())
 			g.Expect(yaml.Marshal(config.Object)).To(MatchYAML(manifest(row.want)))
 		})
 	}

@@ -69,8 +69,9 @@ func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Sour
 	if err != nil {
 		return nil, nil, err
 	}
-	if c.Hash.Hold {
-		if err := registration.AddPendingTaint(obj); err != nil {
+	if c.Role == Bootstrap && sm.Spec.HoldUntilTainted {
+		// If the object stays unchanged and its Node is not held, the nodetaints controller reports that.
+		if _, err := registration.AddPendingTaint(obj); err != nil {
 			return nil, nil, fmt.Errorf("spec.%s: cannot add the taint for holdUntilTainted to the %s: %w", c.SpecField(), obj.GetKind(), err)
 		}
 	}

@@ -78,3 +78,25 @@ func TestCreateSuggestsServedVersion(t *testing.T) {
 	g.Expect(r.Create(t.Context(), obj)).To(MatchError(
 		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": use apiVersion infrastructure.cluster.x-k8s.io/v1beta2 and update the fields to match`))
 }
+
+func TestBuildHoldsEachSupportedKindButChangesOnlyTheHashOfKubeadm(t *testing.T) {
+	for kind, hashSuffix := range map[string]string{"KubeadmConfig": "-hold", "K0sWorkerConfig": "", "RKE2Config": "", "KThreesConfig": ""} {
+		t.Run(kind, func(t *testing.T) {
+			g := NewWithT(t)
+			build := func(hold bool) *unstructured.Unstructured {
+				sm := &v1alpha1.ScheduledMachine{}
+				sm.Spec.BootstrapSpec = &v1alpha1.EmbeddedObject{APIVersion: "bootstrap.cluster.x-k8s.io/v1beta2", Kind: kind}
+				sm.Spec.HoldUntilTainted = hold
+				obj, _, err := Client{}.Build(t.Context(), sm, Sources(sm.Spec).Bootstrap)
+				g.Expect(err).NotTo(HaveOccurred())
+				return obj
+			}
+			held := build(true)
+			plain := build(false)
+
+			g.Expect(held.MarshalJSON()).To(ContainSubstring(v1alpha1.PendingTaint))
+			g.Expect(plain.Object).NotTo(HaveKey("spec"))
+			g.Expect(HashOf(held).String()).To(Equal(HashOf(plain).String() + hashSuffix))
+		})
+	}
+}

@@ -32,7 +32,7 @@ import (
 type SourceHash struct {
 	// Spec is a hash of these fields, except for holdUntilTainted.
 	Spec string
-	// Hold is true if a bootstrap object makes its Node register with the holdUntilTainted startup taint.
+	// Hold is true if a KubeadmConfig was created with holdUntilTainted. See [hashRecordsHold].
 	Hold bool
 }
 

@@ -111,5 +111,6 @@ func WorkerVersion(controlPlane string) string {
 	return strings.Replace(withoutPatch.ReplaceAllString(controlPlane, "v${1}.0"), "-k0s.", "+k0s.", 1)
 }
 
-// supportsPendingTaint reports whether AddPendingTaint can modify bootstrap objects of this kind.
-func supportsPendingTaint(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }
+// hashRecordsHold reports whether holdUntilTainted is part of the source hash of a kind. Do not add a kind: after an
+// upgrade or a rollback, a different hash would replace starting Machines, and mark running ones as outdated.
+func hashRecordsHold(bootstrap schema.GroupKind) bool { return bootstrap == kubeadmConfig }

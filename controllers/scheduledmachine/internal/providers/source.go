@@ -92,7 +92,7 @@ func Sources(spec v1alpha1.ScheduledMachineSpec) Pair[Source] {
 		Infrastructure: newSource(Infrastructure, spec.InfrastructureSpec, spec.InfrastructureRef),
 		Bootstrap:      newSource(Bootstrap, spec.BootstrapSpec, spec.BootstrapRef),
 	}
-	sources.Bootstrap.Hash.Hold = spec.HoldUntilTainted && supportsPendingTaint(sources.Bootstrap.Kind)
+	sources.Bootstrap.Hash.Hold = spec.HoldUntilTainted && hashRecordsHold(sources.Bootstrap.Kind)
 	return sources
 }
 
