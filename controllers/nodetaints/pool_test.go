@@ -88,6 +88,18 @@ func (f *follower) override(list string) {
 	f.update(f.cluster)
 }
 
+// schedulePool creates a ScheduledPool that declares the taint KEY=ci:NoSchedule for each key.
+func (f *follower) schedulePool(keys ...string) {
+	sp := &v1alpha1.ScheduledPool{
+		ObjectMeta: metav1.ObjectMeta{Namespace: f.pool.Namespace, Name: "office"},
+		Spec:       v1alpha1.ScheduledPoolSpec{ClusterName: f.cluster.Name, MachineDeployment: "batch"},
+	}
+	for _, key := range keys {
+		sp.Spec.NodeTaints = append(sp.Spec.NodeTaints, v1alpha1.NodeTaint{Key: key, Value: "ci", Effect: "NoSchedule"})
+	}
+	NewWithT(f.t).Expect(f.management.Create(f.t.Context(), sp)).To(Succeed())
+}
+
 // reconcileTaints returns the taints that the Node has after a reconcile.
 func (f *follower) reconcileTaints() (all []string) {
 	f.reconcile()
@@ -110,6 +122,9 @@ func TestReconcileReleasesAFollowerWithTheTaintsOfItsPool(t *testing.T) {
 			f.sm.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "team", Value: "own", Effect: "NoSchedule"}, {Key: "workload", Value: "own", Effect: "NoSchedule"}}
 			f.update(f.sm)
 		}, []string{"team=own:NoSchedule", "workload=own:NoSchedule"}},
+		"the value of a ScheduledPool wins over the variable": {func(f *follower) {
+			f.override(`[{"key":"team","value":"variable","effect":"NoSchedule"}]`)
+		}, []string{ofScheduledPool}},
 		"TopologyTaints is off": {func(f *follower) { f.reconciler.Inherited = nil }, []string{ofScheduledPool}},
 		"TopologyTaints is turned off later": {func(f *follower) {
 			f.reconcile()
@@ -166,13 +181,9 @@ func TestReconcileRemovesNoTaintFromAFollowerWhileThoseOfItsPoolAreUnknown(t *te
 		"the pool has lost its annotation": {func(f *follower) {
 			f.pool.Annotations = nil
 			f.update(f.pool)
-			NewWithT(f.t).Expect(f.management.Create(f.t.Context(), &v1alpha1.ScheduledPool{
-				ObjectMeta: metav1.ObjectMeta{Namespace: f.pool.Namespace, Name: "office"},
-				Spec: v1alpha1.ScheduledPoolSpec{
-					ClusterName: f.cluster.Name, MachineDeployment: "batch", NodeTaints: []v1alpha1.NodeTaint{{Key: "team", Value: "ci", Effect: "NoSchedule"}},
-				},
-			})).To(Succeed())
+			f.schedulePool("team")
 		}, "lacks the taint team=ci:NoSchedule of a ScheduledPool"},
+		"the pool has not stored a new taint yet": {func(f *follower) { f.schedulePool("team", "new") }, "lacks the taint new=ci:NoSchedule of a ScheduledPool"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -222,4 +233,30 @@ func TestReconcileWaitsWithoutAConflictUntilClusterAPIHasOverriddenACopiedTaint(
 	g.Expect(f.reconcileTaints()).To(ContainElement("tenant=pool:NoSchedule"))
 	g.Expect(conditions.IsFalse(f.sm, v1alpha1.TaintOwnershipConflictCondition)).To(BeTrue())
 	g.Expect(conditions.GetReason(f.sm, v1alpha1.NodeTaintedCondition)).To(Equal(v1alpha1.TaintsNotObservedReason))
+}
+
+func TestReconcileHoldsAFollowerUntilClusterAPIHasWrittenItsNode(t *testing.T) {
+	for name, propagated := range map[string][]corev1.Taint{
+		"Cluster API propagates taints": {{Key: "gpu", Effect: "NoSchedule"}},
+		"its feature gate is off":       nil,
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := newFollower(t)
+			f.machine.Spec.Taints = []clusterv1.MachineTaint{{Key: "gpu", Effect: "NoSchedule"}}
+			templates.LabelsAndTaints{Pool: "batch", Taints: f.machine.Spec.Taints}.RecordOn(&f.machine.ObjectMeta)
+			f.update(f.machine)
+
+			g.Expect(f.reconcileTaints()).To(ContainElement(HavePrefix(v1alpha1.PendingTaint)))
+			g.Expect(conditions.GetMessage(f.sm, v1alpha1.NodeHeldCondition)).To(ContainSubstring("until Cluster API has applied the Machine's spec.taints"))
+
+			metav1.SetMetaDataAnnotation(&f.node.ObjectMeta, clusterv1.LabelsFromMachineAnnotation, "")
+			f.node.Spec.Taints = append(f.node.Spec.Taints, propagated...)
+			g.Expect(f.remote.Update(t.Context(), f.node)).To(Succeed())
+
+			g.Expect(f.reconcileTaints()).NotTo(ContainElement(HavePrefix(v1alpha1.PendingTaint)))
+			g.Expect(f.node.Spec.Taints).To(HaveLen(2 + len(propagated)))
+			g.Expect(conditions.Has(f.sm, v1alpha1.NodeHeldCondition)).To(BeFalse())
+		})
+	}
 }

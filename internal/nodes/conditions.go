@@ -111,6 +111,7 @@ func (d *Declaration) observeNode(node *corev1.Node, plan taints.Plan) {
 	d.NodeRef = nodeReference(node.Name, string(node.UID))
 	d.Seen = true
 	d.held = taints.IsHeld(node)
+	d.heldForMachineTaints = d.awaitsMachineTaints(node)
 	d.Cordoned = node.Spec.Unschedulable
 	d.StartupTaint = workload.StartupTaint(node, d.Taints) // Another controller's taint. Declared taints do not count.
 

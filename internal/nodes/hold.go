@@ -56,6 +56,11 @@ func (k *Keeper) findPendingGates(ctx context.Context, d *Declaration, node *cor
 
 func (d *Declaration) waitsForGates() bool { return len(d.pendingGates) > 0 || d.gatesProblem != "" }
 
+// awaitsMachineTaints reports whether a held Node has yet to get the Machine's spec.taints, such as those of a pool.
+func (d *Declaration) awaitsMachineTaints(node *corev1.Node) bool {
+	return taints.AwaitsClusterAPI(node) && len(d.Machine.Spec.Taints) > 0
+}
+
 // heldNodeSearchInterval is needed because the events of a Node without a providerID reach no Machine.
 const heldNodeSearchInterval = time.Minute
 
@@ -115,7 +120,7 @@ func (d *Declaration) remedyForMissedHold() string {
 
 	kind := d.Machine.Spec.Bootstrap.ConfigRef.GroupKind()
 	if OfScheduledMachine(d.Machine) && registration.Supports(kind) {
-		return fmt.Sprintf("The %s of the next Machine gets it automatically, unless a worker profile, a file or a command can set the Node's taints. In that case: %s", kind.Kind, remedy)
+		return fmt.Sprintf("The %s of the next Machine gets it automatically, unless %s. In that case: %s", kind.Kind, registration.Obstacle, remedy)
 	}
 	return fmt.Sprintf("%s. Only the %s of a ScheduledMachine gets it automatically", remedy, registration.SupportedKinds())
 }
@@ -168,6 +173,9 @@ func (d *Declaration) holdCause() string {
 		}
 		if d.HoldBecause != "" || d.gatesProblem != "" {
 			return "It also stays because " + cmp.Or(d.HoldBecause, d.gatesProblem)
+		}
+		if d.heldForMachineTaints {
+			return "It also stays until Cluster API has applied the Machine's spec.taints. Check the status of the Machine, and that Cluster API is running"
 		}
 		if len(d.pendingGates) > 0 {
 			return fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(d.pendingGates, ", "))

@@ -27,6 +27,9 @@ import (
 // CloudTaint keeps Pods off a Node until a cloud controller manager has initialized it.
 const CloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
 
+// MachineLabelsAnnotation equals clusterv1.LabelsFromMachineAnnotation. Its value is empty if no label was copied.
+const MachineLabelsAnnotation = "cluster.x-k8s.io/labels-from-machine"
+
 // IsHeld reports whether the Node still has [v1alpha1.PendingTaint], the startup taint that keeps Pods off
 // it until its declared taints are applied.
 func IsHeld(node *corev1.Node) bool {
@@ -39,4 +42,12 @@ func IsHeld(node *corev1.Node) bool {
 func WasApplied(node *corev1.Node) bool {
 	_, found := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
 	return found
+}
+
+// AwaitsClusterAPI reports whether the Node is held, and Cluster API has not copied the labels and taints of its
+// Machine yet. Cluster API writes both in one request, with an annotation. Unlike the taints, that annotation also
+// arrives if the feature gate MachineTaintPropagation is off.
+func AwaitsClusterAPI(node *corev1.Node) bool {
+	_, isSynced := node.Annotations[MachineLabelsAnnotation]
+	return IsHeld(node) && !isSynced
 }

@@ -153,7 +153,7 @@ func Readiness(node *corev1.Node) corev1.ConditionStatus {
 }
 
 // nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
-// ownership annotations. It filters out kubelet heartbeats.
+// ownership annotations, or that can end its hold. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before := e.ObjectOld.(*corev1.Node)
@@ -165,6 +165,7 @@ func nodeChanged() predicate.Predicate {
 			before.DeletionTimestamp.IsZero() != after.DeletionTimestamp.IsZero() ||
 			before.Annotations[v1alpha1.AppliedTaintsAnnotation] != after.Annotations[v1alpha1.AppliedTaintsAnnotation] ||
 			before.Annotations[taints.MachineTaintsAnnotation] != after.Annotations[taints.MachineTaintsAnnotation] ||
+			taints.AwaitsClusterAPI(before) != taints.AwaitsClusterAPI(after) ||
 			!equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints)
 	}}
 }
