@@ -35,6 +35,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/hold"
 	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -183,17 +184,15 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 func (p *Preview) listTaintsOfNewNode() {
 	p.Taints = explain.Taints(&corev1.Node{}, p.declared.Declared())
 	if p.declared.ScheduledMachine.Spec.HoldUntilTainted {
-		p.Taints = append(p.Taints, explain.Taint{Text: describeHold(p.Creates)})
+		p.Taints = append(p.Taints, explain.Taint{Text: hold.Describe(p.declared.ScheduledMachine.Spec)})
 	}
+	p.adviseHold()
 }
 
-// describeHold returns the sentence about holdUntilTainted. The manager adds the taint only to a KubeadmConfig.
-func describeHold(created []Object) string {
-	text := v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)"
-	if slices.ContainsFunc(created, func(o Object) bool { return o.Kind == "KubeadmConfig" }) {
-		return text + "."
+func (p *Preview) adviseHold() {
+	if hold.IsMissing(p.declared.ScheduledMachine.Spec, p.declared.Declared().Taints) {
+		p.Taints = append(p.Taints, explain.Taint{Text: hold.Advice})
 	}
-	return text + ", but only if the bootstrap configuration registers the Node with it. Only a KubeadmConfig gets it automatically."
 }
 
 func (p *Preview) addNotice(entries []string, policy shutdown.Policy) {
@@ -348,6 +347,7 @@ func (p *Preview) See(s explain.Situation, missing []string) {
 		p.declared.Machine = s.Machine
 		p.Node = s.Node.Name
 		p.Taints = explain.Taints(s.Node, p.declared.Declared())
+		p.adviseHold()
 	case s.Pool != nil:
 		p.listTaintsOfNewNode()
 	}

@@ -29,6 +29,9 @@ import (
 
 const group = "bootstrap.cluster.x-k8s.io"
 
+// Obstacle explains in a message why [AddPendingTaint] leaves an object of a supported kind unchanged.
+const Obstacle = "a worker profile, a file or a command can set the Node's taints"
+
 // adders implements [AddPendingTaint] for each supported kind.
 var adders = map[string]func(config object) (isHeld bool, err error){
 	"K0sWorkerConfig": addToK0s,

@@ -26,6 +26,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/hold"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
@@ -38,7 +39,9 @@ type fromPool struct {
 	templates.Supplied
 	// copiedText is a sentence about the labels and taints that a new Node gets from the pool, or empty.
 	copiedText string
-	notes      []string
+	// lacksHold is true if Pods can reach a new Node before these taints.
+	lacksHold bool
+	notes     []string
 }
 
 // readPool returns the values that the pool supplies, and the warnings about that pool. The Cluster and the
@@ -69,6 +72,7 @@ func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine
 
 	copied, lacking := followed.Compare(sm, md, cluster, machine)
 	p.copiedText = copied
+	p.lacksHold = hold.IsMissingForCopied(p.Fill(sm.Spec), p.Copied.NodeTaints())
 	p.notes = append(p.notes, lacking...)
 	return p, nil
 }
@@ -129,5 +133,10 @@ func (p fromPool) addTo(result *preview.Preview) {
 	}
 	if p.copiedText != "" {
 		result.Taints = append(result.Taints, explain.Taint{Text: p.copiedText})
+	}
+
+	advice := explain.Taint{Text: hold.Advice}
+	if p.lacksHold && !slices.Contains(result.Taints, advice) {
+		result.Taints = append(result.Taints, advice)
 	}
 }

@@ -1,0 +1,85 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package hold describes whether Pods can reach the new Node of a ScheduledMachine before its taints.
+package hold
+
+import (
+	"encoding/json"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
+)
+
+// Advice is the sentence for a spec of which [IsMissing] is true.
+const Advice = "Pending Pods can start on the next Node before its NoSchedule taints are applied: set spec.holdUntilTainted to true."
+
+// IsMissing reports whether a Node with these taints needs holdUntilTainted, and the spec does not set it.
+func IsMissing(spec v1alpha1.ScheduledMachineSpec, taints []v1alpha1.NodeTaint) bool {
+	isNoSchedule := func(t v1alpha1.NodeTaint) bool { return corev1.TaintEffect(t.Effect) == corev1.TaintEffectNoSchedule }
+	return !spec.HoldUntilTainted && slices.ContainsFunc(taints, isNoSchedule)
+}
+
+// IsMissingForCopied is like [IsMissing], for the taints that Cluster API copies from the Machine. With kubeadm, they
+// need no hold, because the Node registers with Cluster API's own startup taint.
+func IsMissingForCopied(spec v1alpha1.ScheduledMachineSpec, taints []v1alpha1.NodeTaint) bool {
+	return IsMissing(spec, taints) && bootstrapObject(spec).GetKind() != "KubeadmConfig"
+}
+
+// Describe returns the sentence for a spec that sets holdUntilTainted. It does not know the content of a template.
+func Describe(spec v1alpha1.ScheduledMachineSpec) string {
+	const (
+		promise   = v1alpha1.PendingTaint + ":NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted)"
+		condition = ", but only if the bootstrap configuration registers the Node with it. "
+	)
+
+	config := bootstrapObject(spec)
+	if !registration.Supports(config.GroupVersionKind().GroupKind()) {
+		return promise + condition + "Only a " + registration.SupportedKinds() + " gets it automatically."
+	}
+
+	isHeld, err := registration.AddPendingTaint(config)
+	switch {
+	case err != nil:
+		return promise + condition + "Correct spec.bootstrapSpec: " + err.Error() + "."
+	case !isHeld:
+		return promise + condition + "Add it to spec.bootstrapSpec yourself, because " + registration.Obstacle + "."
+	default:
+		return promise + "."
+	}
+}
+
+// bootstrapObject returns as much of the next bootstrap object as the spec shows.
+func bootstrapObject(spec v1alpha1.ScheduledMachineSpec) *unstructured.Unstructured {
+	config := &unstructured.Unstructured{}
+	switch {
+	case spec.BootstrapSpec != nil:
+		var content any
+		_ = json.Unmarshal(spec.BootstrapSpec.Spec.Raw, &content) // The content is optional.
+		config.Object = map[string]any{"apiVersion": spec.BootstrapSpec.APIVersion, "kind": spec.BootstrapSpec.Kind, "spec": content}
+	case spec.BootstrapRef != nil:
+		kind := strings.TrimSuffix(spec.BootstrapRef.Kind, clusterv1.TemplateSuffix)
+		config.SetGroupVersionKind(schema.GroupVersionKind{Group: spec.BootstrapRef.APIGroup, Kind: kind})
+	}
+	return config
+}
