@@ -51,6 +51,10 @@ import (
 // unique name.
 var Namespace = "default"
 
+// kubernetesVersion is the version that Clusters, pools and Machines declare. A simulated Node reports the version of
+// its Machine. A real kubelet has the version of the servers, so with Options.Nodes, Start replaces this value.
+var kubernetesVersion = "v1.36.3"
+
 // Options configures the management cluster.
 type Options struct {
 	// Shared uses the test runner's shared management cluster (see Host), if there is one and Kubeadm is false. That
@@ -128,16 +132,32 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 			return nil, err
 		}
 	}
-	if shared, err := requestSharedCluster(options); err != nil {
+
+	if err := e.joinOrStartManagement(ctx); err != nil {
 		return nil, err
-	} else if shared != nil {
-		return e, e.join(ctx, *shared)
 	}
-	if err := e.startManagement(ctx, options); err != nil {
-		return nil, err
+
+	if options.Nodes {
+		kubernetesVersion, err = e.Management.Version()
+	}
+	return e, err
+}
+
+// joinOrStartManagement joins the shared management cluster or starts a dedicated one, and starts the host provider.
+func (e *Environment) joinOrStartManagement(ctx context.Context) error {
+	shared, err := requestSharedCluster(e.options)
+	if err != nil {
+		return err
+	}
+	if shared != nil {
+		return e.join(ctx, *shared)
+	}
+
+	if err := e.startManagement(ctx, e.options); err != nil {
+		return err
 	}
 	coreLog = e.Core.Process().LogPath()
-	return e, e.startHostProvider("")
+	return e.startHostProvider("")
 }
 
 // startManagement starts the control plane and Cluster API's managers, and installs the CRDs. It does not start
@@ -239,7 +259,7 @@ func (e *Environment) Register(ctx context.Context, name string, cfg *rest.Confi
 		return nil, err
 	}
 	cluster, err := infrastructure.NewCluster(ctx, e.Client, infrastructure.ClusterOptions{
-		Namespace: Namespace, Name: name, Kubeconfig: kubeconfig, Version: "v1.36.3",
+		Namespace: Namespace, Name: name, Kubeconfig: kubeconfig, Version: kubernetesVersion,
 	})
 	if err != nil {
 		return nil, fmt.Errorf("registering Cluster %s: %w", name, err)

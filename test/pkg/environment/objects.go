@@ -45,7 +45,7 @@ func ScheduledMachine(cluster, name string, changes ...func(*v1alpha1.ScheduledM
 			Schedule:                AlwaysOpen(),
 			BootstrapSpec:           Embedded("bootstrap.cluster.x-k8s.io/v1beta2", "HostConfig", `{}`),
 			InfrastructureSpec:      Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine", `{}`),
-			Version:                 "v1.36.3",
+			Version:                 kubernetesVersion,
 			GracefulShutdownTimeout: "0s",
 			NodeDrainTimeout:        "30s",
 		},

@@ -81,7 +81,7 @@ func MachineDeployment(cluster, name, templates string, replicas int32) *cluster
 			Replicas:    &replicas,
 			Template: clusterv1.MachineTemplateSpec{Spec: clusterv1.MachineSpec{
 				ClusterName: cluster,
-				Version:     "v1.36.3",
+				Version:     kubernetesVersion,
 				Bootstrap: clusterv1.Bootstrap{
 					ConfigRef: clusterv1.ContractVersionedObjectReference{APIGroup: bootstrapv1.GroupVersion.Group, Kind: "HostConfigTemplate", Name: templates},
 				},

@@ -116,7 +116,7 @@ func (e *Environment) RegisterTopology(ctx context.Context, name, class string, 
 	if err != nil {
 		return nil, err
 	}
-	topology := clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: class}, Version: "v1.36.3"}
+	topology := clusterv1.Topology{ClassRef: clusterv1.ClusterClassRef{Name: class}, Version: kubernetesVersion}
 	for _, change := range changes {
 		change(&topology)
 	}

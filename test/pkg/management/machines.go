@@ -116,8 +116,14 @@ func (c *Cluster) register(ctx context.Context, workload *controlplane.ControlPl
 	if err != nil {
 		return err
 	}
+
+	version, err := workload.Version()
+	if err != nil {
+		return err
+	}
+
 	cluster, err := infrastructure.NewCluster(ctx, c.Client, infrastructure.ClusterOptions{
-		Namespace: metav1.NamespaceDefault, Name: workload.Name(), Kubeconfig: kubeconfig, Version: "v1.36.3",
+		Namespace: metav1.NamespaceDefault, Name: workload.Name(), Kubeconfig: kubeconfig, Version: version,
 	})
 	if err != nil {
 		return err

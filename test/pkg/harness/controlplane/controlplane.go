@@ -37,6 +37,7 @@ import (
 	"strconv"
 	"sync"
 
+	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/rest"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
@@ -232,6 +233,20 @@ func (cp *ControlPlane) Stop() error {
 
 // Name is the name given in the Options.
 func (cp *ControlPlane) Name() string { return cp.options.Name }
+
+// Version returns the Kubernetes version of the API server, which depends on the origin of the binaries.
+func (cp *ControlPlane) Version() (string, error) {
+	client, err := discovery.NewDiscoveryClientForConfig(cp.admin)
+	if err != nil {
+		return "", err
+	}
+
+	version, err := client.ServerVersion()
+	if err != nil {
+		return "", fmt.Errorf("getting the API server version: %w", err)
+	}
+	return version.GitVersion, nil
+}
 
 // Pids returns the ids of the processes that run for this control plane, a shared
 // etcd included.

@@ -22,8 +22,6 @@ import (
 	"os/exec"
 	"strings"
 
-	"k8s.io/client-go/kubernetes"
-
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
@@ -54,16 +52,12 @@ networking: {serviceSubnet: ` + serviceRange + `}
 
 // initKubeadm runs the `kubeadm init` phases that upload the cluster configuration and allow nodes to join.
 func (cp *ControlPlane) initKubeadm(ctx context.Context) error {
-	client, err := kubernetes.NewForConfig(cp.admin)
+	version, err := cp.Version()
 	if err != nil {
 		return err
 	}
-	version, err := client.Discovery().ServerVersion()
-	if err != nil {
-		return fmt.Errorf("getting the API server version: %w", err)
-	}
 	config, err := cp.work.WriteFile("kubeadm.yaml", fmt.Appendf(nil, initConfiguration,
-		cp.options.Name, version.GitVersion, strings.TrimPrefix(cp.url, "https://")))
+		cp.options.Name, version, strings.TrimPrefix(cp.url, "https://")))
 	if err != nil {
 		return err
 	}
