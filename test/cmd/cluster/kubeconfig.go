@@ -31,8 +31,13 @@ import (
 type kubeconfig struct{ *os.File }
 
 // lockKubeconfig opens and locks the named file. If another cluster has locked it, the next free name is
-// used, such as kubeconfig-2.
+// used, such as kubeconfig-2. The result has an absolute name, which works from any directory.
 func lockKubeconfig(name string) (kubeconfig, error) {
+	name, err := filepath.Abs(name)
+	if err != nil {
+		return kubeconfig{}, fmt.Errorf("locating the kubeconfig: %w", err)
+	}
+
 	extension := filepath.Ext(name)
 	for path, n := name, 2; ; n++ {
 		file, err := os.OpenFile(path, os.O_CREATE|os.O_RDWR, 0o600)

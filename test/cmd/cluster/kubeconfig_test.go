@@ -45,3 +45,14 @@ func TestLockKubeconfigGivesEachClusterItsOwnFile(t *testing.T) {
 	_, err = lockKubeconfig(filepath.Join(name, "no-folder"))
 	g.Expect(err).To(MatchError(ContainSubstring("creating the kubeconfig")))
 }
+
+func TestLockKubeconfigReturnsANameThatWorksFromAnotherDirectory(t *testing.T) {
+	g := NewWithT(t)
+	t.Chdir(t.TempDir())
+	locked, err := lockKubeconfig("kubeconfig")
+	g.Expect(err).NotTo(HaveOccurred())
+
+	t.Chdir(t.TempDir())
+	g.Expect(locked.Name()).To(BeAnExistingFile())
+	g.Expect(locked.remove()).To(Succeed())
+}

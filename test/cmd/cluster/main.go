@@ -26,6 +26,8 @@ import (
 	"os"
 	"os/signal"
 	"path/filepath"
+	"slices"
+	"strings"
 	"syscall"
 	"time"
 
@@ -119,12 +121,14 @@ func run(ctx context.Context, start func(context.Context, *nodes.Network, func(e
 	if err := locked.write(admin); err != nil {
 		return err
 	}
+
+	export := exportCommand(locked.Name(), bin.Path(binaries.Kubectl), bin.Path(binaries.Clusterctl))
 	fmt.Printf(`The cluster is ready after %.0f seconds (nodes: %d). Run in another terminal:
 
-  export KUBECONFIG=%s PATH=%s:$PATH
+  %s
 %s
 Press Ctrl-C to stop and delete the cluster.
-`, time.Since(began).Seconds(), c.nodes, locked.Name(), filepath.Dir(bin.Path(binaries.Kubectl)), c.nextSteps)
+`, time.Since(began).Seconds(), c.nodes, export, c.nextSteps)
 	select {
 	case <-ctx.Done():
 		fmt.Println("\nstopping the cluster")
@@ -132,6 +136,18 @@ Press Ctrl-C to stop and delete the cluster.
 	case err := <-failed:
 		return fmt.Errorf("a node failed: %w", err)
 	}
+}
+
+// exportCommand returns a shell command that selects a kubeconfig and adds programs to the PATH. Their directories
+// differ if only some of them come from conda-forge or from KUBEBUILDER_ASSETS.
+func exportCommand(kubeconfig string, programs ...string) string {
+	var directories []string
+	for _, program := range programs {
+		directories = append(directories, filepath.Dir(program))
+	}
+
+	path := strings.Join(slices.Compact(directories), ":")
+	return fmt.Sprintf(`export KUBECONFIG="%s" PATH="%s:$PATH"`, kubeconfig, path)
 }
 
 // startPlain starts a general-purpose cluster with n nodes.

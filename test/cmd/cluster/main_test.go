@@ -1,0 +1,31 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestExportCommandAddsTheDirectoryOfEachProgramOnce(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(exportCommand("/my files/kubeconfig", "/conda/kubectl", "/built/clusterctl")).
+		To(Equal(`export KUBECONFIG="/my files/kubeconfig" PATH="/conda:/built:$PATH"`))
+	g.Expect(exportCommand("/kubeconfig", "/built/kubectl", "/built/clusterctl")).
+		To(Equal(`export KUBECONFIG="/kubeconfig" PATH="/built:$PATH"`))
+}
