@@ -2,7 +2,7 @@
 # Tests the provider with the oldest supported versions of Kubernetes and Cluster API. It installs all CRDs and
 # admission policies, checks that the policies are enforced, puts a pool to sleep with an example, and runs the demo.
 #
-# The Kubernetes binaries come from conda-forge. Cluster API's manager is built from its Go module.
+# The Kubernetes binaries come from conda-forge. Cluster API's managers are built from its Go module.
 # CLUSTER_API_VERSION selects another 1.12 or 1.13 release.
 set -euo pipefail
 
@@ -25,11 +25,12 @@ for binary in kube-apiserver kube-controller-manager kube-scheduler; do
   ln -sf "$dir/conda/bin/$binary" "$KUBEBUILDER_ASSETS/$binary"
 done
 
-if [ ! -x "$KUBEBUILDER_ASSETS/capi-core" ]; then
-  echo "building the manager of Cluster API $cluster_api (first run only; takes several minutes)"
+if [ ! -x "$KUBEBUILDER_ASSETS/capi-kubeadm-bootstrap" ]; then
+  echo "building the managers of Cluster API $cluster_api (first run only; takes several minutes)"
   echo "module compat" > "$CLUSTER_API_MODULE/go.mod"
-  "$go" -C "$CLUSTER_API_MODULE" get "sigs.k8s.io/cluster-api@$cluster_api"
+  "$go" -C "$CLUSTER_API_MODULE" get "sigs.k8s.io/cluster-api@$cluster_api" "sigs.k8s.io/cluster-api/bootstrap/kubeadm@$cluster_api"
   "$go" -C "$CLUSTER_API_MODULE" build -v -buildvcs=false -ldflags "-s -w" -o "$KUBEBUILDER_ASSETS/capi-core" sigs.k8s.io/cluster-api
+  "$go" -C "$CLUSTER_API_MODULE" build -v -buildvcs=false -ldflags "-s -w" -o "$KUBEBUILDER_ASSETS/capi-kubeadm-bootstrap" sigs.k8s.io/cluster-api/bootstrap/kubeadm
 fi
 
 echo "compiling the conformance spec with the oldest libraries that its go.mod allows"

@@ -119,9 +119,9 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine, a ScheduledPool and a NodeGate on real Kubernetes control planes.")
 	t.heading("Setting up")
 	realNodes := backend == infrav1.KubeletBackend
-	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.Kubectl}
+	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.CAPIKubeadm, binaries.Kubectl}
 	if realNodes {
-		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy)
+		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy, binaries.Kubeadm)
 	}
 	bin, err := binaries.Ensure(ctx, t.out, required...)
 	if err != nil {
@@ -130,7 +130,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	t.printf("using %s", bin.Versions())
 	e, err := environment.Start(ctx, environment.Options{
 		Images: []string{agent.Name, agent.GuardName}, // The images are built only for real nodes.
-		Nodes:  realNodes, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
+		Nodes:  realNodes, Kubeadm: true, ControllerManager: true, Out: t.out, Step: func(what string) { t.printf("starting %s", what) },
 		CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
 	if err != nil {
@@ -187,7 +187,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 		return nil
 	}
 	t.printf("creating the empty pool gpu, for the manifests of the README and the quick start")
-	if _, err := e.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{Backend: backend}); err != nil {
+	if err := e.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{Backend: backend}); err != nil {
 		return fmt.Errorf("creating the pool gpu: %w", err)
 	}
 	for _, name := range []string{"workload-2", "workload-3", "workload-4"} {

@@ -34,7 +34,7 @@ import (
 )
 
 var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, func() {
-	It("the manifest of the README runs a Node with the label and the taint of the pool, without kubeadm and without a Warning", func() {
+	It("the manifest of the README runs a Node with the label and the taint of the pool, without a Warning", func() {
 		readme, err := doctest.Read("README.md")
 		Expect(err).NotTo(HaveOccurred())
 		Expect(readme.Save(directory)).To(Succeed())

@@ -50,7 +50,7 @@ func TestQuickStart(t *testing.T) { expectations.Run(t, "Quick start") }
 
 var _ = BeforeSuite(func() {
 	ctx, env = expectations.Start(environment.Options{
-		ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
+		Kubeadm: true, ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true, "MachineTaintPropagation": true},
 	})
 
 	var err error
@@ -64,7 +64,7 @@ var _ = BeforeSuite(func() {
 	// The demo leaves these pools behind.
 	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
 	Expect(env.Client.Create(ctx, environment.MachineDeployment(cluster, "workers", "workers", 1))).To(Succeed())
-	Expect(env.AddEmptyPool(ctx, cluster, "gpu", infrav1.HostMachineSpec{})).Error().NotTo(HaveOccurred())
+	Expect(env.AddEmptyPool(ctx, cluster, "gpu", infrav1.HostMachineSpec{})).To(Succeed())
 
 	kubeconfig, err := workload.WriteKubeconfig("administrator", workload.Config())
 	Expect(err).NotTo(HaveOccurred())

@@ -24,6 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	kubeadmv1 "sigs.k8s.io/cluster-api/api/bootstrap/kubeadm/v1beta2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -61,14 +62,25 @@ func (e *Environment) AddMachineTemplates(ctx context.Context, name string, host
 
 // AddEmptyPool creates a MachineDeployment with zero replicas and its templates, for use in the spec.templatesFrom of
 // ScheduledMachines. Its Nodes have a label with its name, and a taint that needs the feature gate MachineTaintPropagation.
-func (e *Environment) AddEmptyPool(ctx context.Context, cluster, name string, host infrav1.HostMachineSpec) (*clusterv1.MachineDeployment, error) {
+//
+// The pool needs Options.Kubeadm. It uses a KubeadmConfigTemplate, because holdUntilTainted does not add the pending
+// taint to a HostConfig.
+func (e *Environment) AddEmptyPool(ctx context.Context, cluster, name string, host infrav1.HostMachineSpec) error {
 	if err := e.AddMachineTemplates(ctx, name, host); err != nil {
-		return nil, err
+		return err
 	}
+
+	join := &kubeadmv1.KubeadmConfigTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: Namespace, Name: name}}
+	join.Spec.Template.Spec.JoinConfiguration.NodeRegistration.Name = "{{ ds.meta_data.local_hostname }}"
+	if err := e.Client.Create(ctx, join); err != nil {
+		return err
+	}
+
 	md := MachineDeployment(cluster, name, name, 0)
+	md.Spec.Template.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfigTemplate"
 	md.Spec.Template.Labels = map[string]string{"node.cluster.x-k8s.io/pool": name}
 	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{{Key: "nvidia.com/gpu", Effect: corev1.TaintEffectNoSchedule, Propagation: clusterv1.MachineTaintPropagationAlways}}
-	return md, e.Client.Create(ctx, md)
+	return e.Client.Create(ctx, md)
 }
 
 // MachineDeployment returns a MachineDeployment that uses the named templates of AddMachineTemplates or AddClass.

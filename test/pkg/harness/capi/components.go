@@ -72,7 +72,7 @@ func (p program) load() (*components, error) {
 var renderCore = sync.OnceValues(func() (*components, error) { return render(release.Core) })
 
 // moduleVariable is the environment variable for the directory of a Go module that requires another version of
-// Cluster API. The CRDs and webhooks then come from that version. Put its manager in KUBEBUILDER_ASSETS.
+// Cluster API. The CRDs and webhooks then come from that version. Put its managers in KUBEBUILDER_ASSETS.
 const moduleVariable = "CLUSTER_API_MODULE"
 
 // render builds the kustomization of a provider in the pinned Cluster API module.
