@@ -12,3 +12,4 @@ spec:
     timezone: Europe/Berlin
     windows: [{days: [mon-fri], start: "20:00", end: "06:00"}]
   nodeTaints: [{key: example.com/nights-only, effect: PreferNoSchedule}]
+  holdUntilTainted: true      # or Pods can arrive before a taint, even with NoSchedule

@@ -46,7 +46,7 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "gpu-nights"}})
 		Eventually(node).Should(HaveField("Labels", HaveKeyWithValue("node.cluster.x-k8s.io/pool", "gpu")))
 		Expect(expectations.TaintsOf(node(Default))).To(ConsistOf("nvidia.com/gpu:NoSchedule", "example.com/nights-only:PreferNoSchedule"))
-		Expect(admin.Runs("kubectl get events --field-selector=type=Warning,involvedObject.kind=ScheduledMachine,involvedObject.name=gpu-nights -o name")).To(BeEmpty())
+		Expect(warningsAbout("gpu-nights")).To(BeEmpty())
 	})
 
 	It("the commands of the quick start produce the documented output", func() {
@@ -56,6 +56,7 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		for _, command := range page.Commands[1:] {
 			enter(command.Line, command.Pattern())
 		}
+		Expect(warningsAbout("gpu-nights")).To(BeEmpty())
 	})
 
 	It("the manifest with which a page begins becomes Ready", func() {
@@ -80,5 +81,15 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine night-worker") })
 		enter(start.Line, "night-worker is Ready")
 		enter(explain.Line, `^OK\.`)
+		Expect(warningsAbout("night-worker")).To(BeEmpty())
+	})
+
+	It("the example with an always active schedule starts its host without a Warning", func() {
+		admin.Runs("kubectl apply -f examples/scheduledmachine-first.yaml")
+		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine first") })
+
+		admin.Runs("kubectl wait scheduledmachine/first --for=condition=NodeTainted --timeout=2m")
+		enter("kubectl 5spot explain first", `^OK\.`)
+		Expect(warningsAbout("first")).To(BeEmpty())
 	})
 })

@@ -55,6 +55,7 @@ var _ = BeforeSuite(func() {
 
 	var err error
 	workload, err = env.AddWorkload(ctx, cluster, controlplane.Options{
+		Scheduler: true,
 		// These admission plugins need kube-controller-manager.
 		ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition,ServiceAccount"},
 	})
@@ -79,4 +80,10 @@ var _ = BeforeSuite(func() {
 func enter(command, pattern string) {
 	GinkgoHelper()
 	expectations.ExpectCommandOutput(command, pattern, func() (string, error) { return admin.Tries(command) })
+}
+
+// warningsAbout returns the Warning Events of all ScheduledMachines that have had the name, one on each line.
+func warningsAbout(name string) string {
+	GinkgoHelper()
+	return admin.Runs("kubectl get events --ignore-not-found --field-selector=type=Warning,involvedObject.kind=ScheduledMachine,involvedObject.name=" + name)
 }

@@ -1,0 +1,105 @@
+//go:build extended
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package quickstart_test
+
+import (
+	"fmt"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/yaml"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+)
+
+const (
+	poolTaint = "nvidia.com/gpu"
+	hostTaint = "example.com/nights-only"
+)
+
+// reservedHost returns the README's ScheduledMachine with an active schedule, and with NoSchedule as its taint's effect.
+func reservedHost(name string) *v1alpha1.ScheduledMachine {
+	GinkgoHelper()
+	readme, err := doctest.Read("README.md")
+	Expect(err).NotTo(HaveOccurred())
+
+	sm := &v1alpha1.ScheduledMachine{}
+	Expect(yaml.UnmarshalStrict([]byte(readme.Manifests["gpu-nights.yaml"]), sm)).To(Succeed())
+	sm.Namespace = environment.Namespace
+	sm.Name = name
+	sm.Spec.Schedule = environment.AlwaysOpen()
+	sm.Spec.NodeTaints = environment.ParseTaints(hostTaint + ":NoSchedule")
+	return sm
+}
+
+// createPendingPod creates a Pod of the pool gpu that can run only on one host, and waits until it is unschedulable.
+func createPendingPod(host, suffix string, toleratedKeys ...string) {
+	GinkgoHelper()
+	pod := expectations.NewPod(host+"-"+suffix, "")
+	pod.Spec.NodeSelector = map[string]string{corev1.LabelHostname: host, "node.cluster.x-k8s.io/pool": "gpu"}
+	for _, key := range toleratedKeys {
+		pod.Spec.Tolerations = append(pod.Spec.Tolerations, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists})
+	}
+
+	expectations.Create(ctx, workload.Client, pod)
+	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(
+		HaveField("Status.Conditions", ContainElement(HaveField("Reason", corev1.PodReasonUnschedulable))))
+}
+
+// boundPods returns the names of the Pods that have a Node.
+func boundPods(g Gomega) (names []string) {
+	pods := &corev1.PodList{}
+	g.Expect(workload.Client.List(ctx, pods)).To(Succeed())
+	for _, pod := range pods.Items {
+		if pod.Spec.NodeName != "" {
+			names = append(names, pod.Name)
+		}
+	}
+	return names
+}
+
+// The hosts are Ready as soon as they register. Without the hold, the scheduler is then faster than the manager.
+var _ = It("Ten hosts with the README's manifest and a NoSchedule taint get only the waiting Pods that tolerate all their taints", func() {
+	var hosts []*v1alpha1.ScheduledMachine
+	for i := range 10 {
+		name := fmt.Sprintf("reserved-%d", i)
+		hosts = append(hosts, reservedHost(name))
+		createPendingPod(name, "tolerates-nothing")
+		createPendingPod(name, "tolerates-pool", poolTaint)
+		createPendingPod(name, "tolerates-host", hostTaint)
+		createPendingPod(name, "tolerates-both", poolTaint, hostTaint)
+	}
+
+	// This cleanup waits for the deletions, so that the other specs do not see these hosts.
+	DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachines --all") })
+	for _, host := range hosts {
+		expectations.Create(ctx, env.Client, host)
+	}
+
+	for _, host := range hosts {
+		Eventually(expectations.NodeTaints(ctx, workload.Client, host.Name)).Should(ConsistOf(poolTaint+":NoSchedule", hostTaint+":NoSchedule"))
+		Eventually(boundPods).Should(ContainElement(host.Name + "-tolerates-both"))
+		Expect(warningsAbout(host.Name)).To(BeEmpty())
+	}
+	Consistently(boundPods).Should(HaveEach(HaveSuffix("-tolerates-both")))
+})
