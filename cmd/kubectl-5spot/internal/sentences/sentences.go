@@ -61,13 +61,13 @@ func Complete(message string) string {
 
 func split(line string) []string { return strings.SplitAfter(line, ". ") }
 
-// formsOf returns a sentence without its bullet and its period, with and without its label.
+// formsOf returns a sentence as [Complete] spells it, without its bullet, and with and without its label.
 func formsOf(sentence string) []string {
 	const decoration = "*. \n"
-	forms := []string{strings.Trim(sentence, decoration)}
+	forms := []string{Complete(strings.Trim(sentence, decoration))}
 	label, rest, hasLabel := strings.Cut(forms[0], ": ")
 	if hasLabel && len(strings.Fields(label)) <= maxLabelWords {
-		forms = append(forms, strings.Trim(rest, decoration))
+		forms = append(forms, Complete(strings.Trim(rest, decoration)))
 	}
 	return forms
 }

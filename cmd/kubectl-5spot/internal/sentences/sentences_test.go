@@ -37,6 +37,11 @@ func TestWithoutRemovesOnlyKnownSentences(t *testing.T) {
 	}
 }
 
+func TestWithoutRecognizesACompletedSentence(t *testing.T) {
+	const message = "a rollout waits for Machine a: no image"
+	NewWithT(t).Expect(Without(message, Complete(message))).To(BeEmpty())
+}
+
 func TestCompleteKeepsTheSpellingOfNames(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Complete("a user set the replicas")).To(Equal("A user set the replicas."))
