@@ -98,6 +98,9 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"v0.1.8/timed-out-scheduledpool":   {&v1alpha1.ScheduledPool{}, nil},
 
 		"v0.1.9/running-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+
+		"v0.1.10/running-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"v0.1.10/held-scheduledmachine":    {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

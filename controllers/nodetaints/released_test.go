@@ -27,17 +27,22 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
+
+func readStored(g Gomega, version string, objects map[string]any) {
+	for file, o := range objects {
+		data, err := os.ReadFile("../../hack/compatibility/released/stored/" + version + "/" + file + ".yaml")
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(yaml.UnmarshalStrict(data, o)).To(Succeed())
+	}
+}
 
 func TestNoticeOfAReleaseOutlastsAMissingSchedule(t *testing.T) {
 	g := NewWithT(t)
 	objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}, Cluster: &clusterv1.Cluster{}}
-	for file, o := range map[string]any{"scheduledmachine": objects.ScheduledMachine, "machine": objects.Machine, "cluster": objects.Cluster} {
-		data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.4/" + file + ".yaml")
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(yaml.UnmarshalStrict(data, o)).To(Succeed())
-	}
+	readStored(g, "v0.1.4", map[string]any{"scheduledmachine": objects.ScheduledMachine, "machine": objects.Machine, "cluster": objects.Cluster})
 	objects.ScheduledMachine.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "missing"}}
 	announced := time.Date(2026, time.December, 30, 5, 0, 0, 0, time.UTC)
 	r := &Reconciler{Clock: clocktesting.NewFakePassiveClock(announced.Add(-time.Hour))}
@@ -45,4 +50,24 @@ func TestNoticeOfAReleaseOutlastsAMissingSchedule(t *testing.T) {
 	n := r.noticeOf(objects)
 	g.Expect(n.drain).To(BeTemporally("==", announced))
 	g.Expect(n.keys).To(ConsistOf(HaveSuffix("closes-within-3h")))
+}
+
+// The Cluster's variable has the taint general, and the pool overrides it with batch. Both are NoExecute taints.
+func TestFollowerOfAReleaseKeepsItsTaints(t *testing.T) {
+	for version, key := range map[string]string{"v0.1.9": "general", "v0.1.10": "batch"} {
+		t.Run(version, func(t *testing.T) {
+			g := NewWithT(t)
+			objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}, Cluster: &clusterv1.Cluster{}}
+			followed := &clusterv1.MachineDeployment{}
+			readStored(g, version, map[string]any{
+				"running-scheduledmachine": objects.ScheduledMachine, "running-machine": objects.Machine, "cluster": objects.Cluster, "followed-pool": followed,
+			})
+			r := newSite(t, objects.ScheduledMachine, followed).reconciler
+			r.Inherited = topology.Inherited
+
+			d := r.newDeclaration(t.Context(), objects, running, nil)
+			g.Expect(d.Taints).To(ConsistOf(HaveField("Key", key)))
+			g.Expect(d.Taints).To(Equal(objects.ScheduledMachine.Status.AppliedNodeTaints), "an upgrade would evict the Node's Pods")
+		})
+	}
 }

@@ -57,19 +57,8 @@ func TestObjectsCreatedByAReleaseAreStillRecognized(t *testing.T) {
 
 // If the Machine counted as outdated and had no host yet, an upgrade would replace it.
 func TestMachineCreatedByAReleaseIsNotOutdated(t *testing.T) {
-	g := NewWithT(t)
-	read := func(name string, into any) {
-		g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.7/hostless-"+name+".yaml")[0]), into)).To(Succeed())
-	}
-	in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
-	read("scheduledmachine", in.ScheduledMachine)
-	read("machine", in.Machine)
-	s := state.Evaluate(in, Noon)
-	s.Children = providers.Pair[*unstructured.Unstructured]{Infrastructure: &unstructured.Unstructured{}, Bootstrap: &unstructured.Unstructured{}}
-	read("hostmachine", s.Children.Infrastructure)
-	read("hostconfig", s.Children.Bootstrap)
-
-	g.Expect(desired.IsOutdated(s)).To(BeFalse())
+	s := readSnapshot(t, "v0.1.7/hostless-", "hostconfig")
+	NewWithT(t).Expect(desired.IsOutdated(s)).To(BeFalse())
 }
 
 // The pool has a label and a taint for its Nodes, which that release did not copy.
@@ -105,23 +94,56 @@ func TestFollowerOfAReleaseKeepsItsMachineAndCreatesTheSameOneAgain(t *testing.T
 	g.Expect(next.Labels).NotTo(HaveKey("node.cluster.x-k8s.io/pool"))
 }
 
-// That release recorded the labels and taints of the Machine template, but not the pool.
 func TestMachineOfAReleaseKeepsWhatItHasCopiedFromItsPool(t *testing.T) {
-	g := NewWithT(t)
-	in := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Cluster: &clusterv1.Cluster{}, Machine: &clusterv1.Machine{}}
-	pool := &clusterv1.MachineDeployment{}
-	children := providers.Pair[*unstructured.Unstructured]{Infrastructure: &unstructured.Unstructured{}, Bootstrap: &unstructured.Unstructured{}}
-	for name, into := range map[string]any{
-		"cluster": in.Cluster, "followed-pool": pool, "running-scheduledmachine": in.ScheduledMachine,
-		"running-machine": in.Machine, "running-hostmachine": children.Infrastructure, "running-hostconfig": children.Bootstrap,
-	} {
-		g.Expect(yaml.Unmarshal([]byte(Stored(t, "v0.1.9/"+name+".yaml")[0]), into)).To(Succeed())
-	}
-	s := state.Evaluate(in, Noon).WithPool(templates.Resolve(in.ScheduledMachine, pool))
-	s.Children = children
+	for version, recordedPool := range map[string]string{"v0.1.9": "", "v0.1.10": "batch"} {
+		t.Run(version, func(t *testing.T) {
+			g := NewWithT(t)
+			pool := readStored[clusterv1.MachineDeployment](t, version+"/followed-pool")
+			s := readSnapshot(t, version+"/running-", "hostconfig")
+			s.Cluster = readStored[clusterv1.Cluster](t, version+"/cluster")
+			s = s.WithPool(templates.Resolve(s.ScheduledMachine, pool))
 
-	g.Expect(templates.RecordedOn(in.Machine)).To(Equal(templates.LabelsAndTaints{Labels: map[string]string{poolLabel: "batch"}, Taints: pool.Spec.Template.Spec.Taints}))
-	g.Expect(desired.IsOutdated(s)).To(BeFalse())
-	g.Expect(desired.UpdatedMachine(s)).To(Equal(in.Machine))
-	g.Expect(templates.RecordedOn(desired.NewMachine(s)).Pool).To(Equal("batch"))
+			g.Expect(templates.RecordedOn(s.Machine)).To(Equal(templates.LabelsAndTaints{
+				Pool: recordedPool, Labels: map[string]string{poolLabel: "batch"}, Taints: pool.Spec.Template.Spec.Taints,
+			}))
+			g.Expect(desired.IsOutdated(s)).To(BeFalse())
+			g.Expect(desired.UpdatedMachine(s)).To(Equal(s.Machine))
+
+			latest := readStored[clusterv1.Machine](t, "v0.1.10/running-machine")
+			g.Expect(desired.NewMachine(s).Annotations).To(HaveKeyWithValue(v1alpha1.FromPoolAnnotation, MatchJSON(latest.Annotations[v1alpha1.FromPoolAnnotation])),
+				"the next Machine records its pool in a form that a rollback can read")
+		})
+	}
+}
+
+// That release added no pending taint to a K0sWorkerConfig, so its hash does not record holdUntilTainted.
+func TestHeldK0sMachineOfAReleaseIsNotOutdated(t *testing.T) {
+	g := NewWithT(t)
+	s := readSnapshot(t, "v0.1.10/held-", "k0sworkerconfig")
+
+	g.Expect(s.ScheduledMachine.Spec.HoldUntilTainted).To(BeTrue())
+	g.Expect(desired.IsOutdated(s)).To(BeFalse(), "an upgrade would replace a starting Machine")
+	g.Expect(s.Children.Bootstrap.GetAnnotations()).To(HaveKeyWithValue(v1alpha1.SourceHashAnnotation, s.Sources.Bootstrap.Hash.String()),
+		"a rollback would replace a starting Machine")
+}
+
+func readStored[T any](t *testing.T, name string) *T {
+	t.Helper()
+	object := new(T)
+	NewWithT(t).Expect(yaml.Unmarshal([]byte(Stored(t, name+".yaml")[0]), object)).To(Succeed())
+	return object
+}
+
+// readSnapshot returns the snapshot of a ScheduledMachine whose stored objects have file names that start with prefix.
+func readSnapshot(t *testing.T, prefix, bootstrapKind string) state.Snapshot {
+	t.Helper()
+	in := inputs.Objects{
+		ScheduledMachine: readStored[v1alpha1.ScheduledMachine](t, prefix+"scheduledmachine"),
+		Machine:          readStored[clusterv1.Machine](t, prefix+"machine"),
+	}
+
+	s := state.Evaluate(in, Noon)
+	s.Children.Infrastructure = readStored[unstructured.Unstructured](t, prefix+"hostmachine")
+	s.Children.Bootstrap = readStored[unstructured.Unstructured](t, prefix+bootstrapKind)
+	return s
 }
