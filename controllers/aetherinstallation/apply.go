@@ -31,6 +31,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/klog/v2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -145,7 +146,7 @@ func (r *Reconciler) applyObject(ctx context.Context, s *scope, live client.Clie
 		return nil // The object was already correct, but the manager crashed before recording its digest.
 	}
 
-	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied))
+	log := ctrl.LoggerFrom(ctx, "kind", applied.GetKind(), "object", client.ObjectKeyFromObject(applied), applied.GetKind(), klog.KObj(applied))
 	// The write corrects drift if the same manifest was applied before, and someone has changed or deleted the object.
 	// A digest covers the manifest and the set of fields that this controller owns, so it changes if another
 	// field manager edits one of those fields.
@@ -216,7 +217,8 @@ func removeMembers(ctx context.Context, live client.Client, objects map[string]c
 // deleteObject deletes an object whose kind is set, unless it has been replaced since it was read.
 func deleteObject(ctx context.Context, live client.Client, o client.Object, reason string) error {
 	name := displayName(o)
-	log := ctrl.LoggerFrom(ctx, "kind", o.GetObjectKind().GroupVersionKind().Kind, "object", client.ObjectKeyFromObject(o))
+	kind := o.GetObjectKind().GroupVersionKind().Kind
+	log := ctrl.LoggerFrom(ctx, "kind", kind, "object", client.ObjectKeyFromObject(o), kind, klog.KObj(o))
 	if err := live.Delete(ctx, o, client.Preconditions{UID: new(o.GetUID())}); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("deleting %s: %w", name, err)
 	}
@@ -229,10 +231,11 @@ func deleteObject(ctx context.Context, live client.Client, o client.Object, reas
 // Pod Security level of the Namespace, because the Pods of others may depend on them.
 func removeFromApplySet(ctx context.Context, live client.Client, o client.Object) error {
 	name := displayName(o)
+	kind := o.GetObjectKind().GroupVersionKind().Kind
 	patch := fmt.Appendf(nil, `{"metadata": {"labels": {%q: null}, "annotations": {%q: null}}}`, memberLabel, v1alpha1.SourceHashAnnotation)
 	if err := live.Patch(ctx, o, client.RawPatch(types.MergePatchType, patch)); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("removing the label %s from %s: %w", memberLabel, name, err)
 	}
-	ctrl.LoggerFrom(ctx).Info("Left an object in the workload cluster, because others may use it", "object", name)
+	ctrl.LoggerFrom(ctx).Info("Left an object in the workload cluster, because others may use it", "kind", kind, "object", client.ObjectKeyFromObject(o), kind, klog.KObj(o))
 	return nil
 }

@@ -35,6 +35,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/predicates"
@@ -182,6 +183,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if !index.Ours(installation, r.WatchFilterValue) {
 		return ctrl.Result{}, nil
 	}
+
+	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KRef(req.Namespace, installation.Spec.ClusterName)))
 
 	cluster, err := util.GetClusterByName(ctx, r.Client, req.Namespace, installation.Spec.ClusterName)
 	if client.IgnoreNotFound(err) != nil {

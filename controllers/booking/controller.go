@@ -30,6 +30,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -95,6 +96,8 @@ type update struct{ before, after *v1alpha1.Booking }
 
 // Reconcile updates the status of the Bookings of one Cluster, except those that have been reported as ended.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KRef(req.Namespace, req.Name)))
+
 	r.booked.Store(req.NamespacedName, true) // A change during the reconcile must cause another one.
 	cluster, err := inputs.ReadCluster(ctx, r.Client, req.Namespace, req.Name)
 	if err != nil {

@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"time"
 
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -84,7 +85,7 @@ func (r *LifecycleReconciler) bookingsOf(ctx context.Context, cluster client.Obj
 	list := &v1alpha1.BookingList{}
 	err := r.Client.List(ctx, list, client.InNamespace(cluster.GetNamespace()), client.UnsafeDisableDeepCopy)
 	if availability.Ignore(err) != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Bookings of a Cluster", "Cluster", client.ObjectKeyFromObject(cluster))
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Bookings of a Cluster", "Cluster", klog.KObj(cluster))
 	}
 	return object.RequestsForItems(list.Items, func(b *v1alpha1.Booking) bool { return b.Spec.ClusterName == cluster.GetName() })
 }

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -94,7 +95,7 @@ func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.Pass
 		cleanups:   map[types.UID]error{},
 	}
 
-	log := ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", cluster)
+	log := ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", klog.KRef(cluster.Namespace, cluster.Name))
 	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, log))
 	context.AfterFunc(w.lifetime, w.queue.ShutDown)
 	return w

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 
+	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/predicates"
@@ -95,6 +96,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.observer.Explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.actor.Writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
+	if options.LogConstructor == nil {
+		options.LogConstructor = logConstructor(mgr.GetLogger())
+	}
+
 	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledMachine{})
 	c, err := requeue.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -138,5 +143,17 @@ func (r *Reconciler) connectParts(apiReader client.Reader) {
 	r.actor = act.Actor{
 		Observer: &r.observer, Client: r.Client, Recorder: r.Recorder, Clock: r.Clock, StoreFailure: r.storeFailure,
 		Answers: r.Answers, DeletePredecessorNodes: r.DeletePredecessorNodes, Nodes: r.Nodes,
+	}
+}
+
+// logConstructor adds the key ScheduledMachine to controller-runtime's usual keys. The builder adds it only with For,
+// which cannot set the priority of a request.
+func logConstructor(log klog.Logger) func(*ctrl.Request) klog.Logger {
+	log = log.WithValues("controller", controllerName)
+	return func(req *ctrl.Request) klog.Logger {
+		if req == nil {
+			return log
+		}
+		return log.WithValues("ScheduledMachine", klog.KRef(req.Namespace, req.Name), "namespace", req.Namespace, "name", req.Name)
 	}
 }

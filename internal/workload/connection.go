@@ -25,6 +25,7 @@ import (
 	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	typedstoragev1 "k8s.io/client-go/kubernetes/typed/storage/v1"
 	"k8s.io/client-go/rest"
+	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -73,5 +74,5 @@ func (c Clusters) StartWatchCache(ctx context.Context, cluster client.ObjectKey,
 		current, err := c.Connection(ctx, cluster)
 		return err == nil && current == connection
 	}
-	return watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", cluster)), connection.config, options)
+	return watchcache.Start(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KRef(cluster.Namespace, cluster.Name))), connection.config, options)
 }

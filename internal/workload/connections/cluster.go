@@ -25,6 +25,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -80,7 +81,7 @@ func (k *cluster) wasTried() bool {
 }
 
 func (c *Cache) startCluster(key client.ObjectKey) *cluster {
-	ctx, stop := context.WithCancel(ctrl.LoggerInto(c.lifetime, ctrl.LoggerFrom(c.lifetime, "controller", "clustercache", "Cluster", key)))
+	ctx, stop := context.WithCancel(ctrl.LoggerInto(c.lifetime, ctrl.LoggerFrom(c.lifetime, "controller", "clustercache", "Cluster", klog.KRef(key.Namespace, key.Name))))
 	k := &cluster{key: key, stop: stop, changed: make(chan struct{}, 1), tried: make(chan struct{})}
 	go c.keepConnected(ctx, k)
 	return k

@@ -72,10 +72,13 @@ type program func() *process.Process
 // ofThisTree starts the manager that is built from the working tree, behind the proxy.
 func ofThisTree() *process.Process { return startManager(toManagement) }
 
-// startManager runs the real binary behind a proxy until the test ends.
+// startManager runs the real binary behind a proxy until the test ends, and then checks its log.
 func startManager(proxy *fault.Proxy, args ...string) *process.Process {
 	GinkgoHelper()
-	return stopAfterTest(env.StartManagerProcess(ctx, proxy.Config(), slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag()}, args)...))
+	args = slices.Concat(manyAtOnce(), []string{environment.ShortSettlingFlag(), "--logging-format=json"}, args)
+	manager := stopAfterTest(env.StartManagerProcess(ctx, proxy.Config(), args...))
+	DeferCleanup(expectOneTypeForEachKey, manager)
+	return manager
 }
 
 // manyAtOnce returns flags that give the manager enough workers, because the gate blocks one for each ScheduledMachine. One cluster

@@ -23,6 +23,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/util/workqueue"
+	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -111,7 +112,7 @@ func (r *Reconciler) listenToGates(ctx context.Context, requests workqueue.Typed
 func (r *Reconciler) machinesInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
 	machines := &clusterv1.MachineList{}
 	if err := r.Client.List(ctx, machines, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines that a NodeGate can affect", "NodeGate", client.ObjectKeyFromObject(o))
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Machines that a NodeGate can affect", "NodeGate", klog.KObj(o))
 		return nil
 	}
 	return object.RequestsForItems(machines.Items, nil)

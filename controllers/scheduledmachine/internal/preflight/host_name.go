@@ -21,6 +21,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -44,7 +45,7 @@ func SameHostName(c client.Reader) handler.MapFunc {
 		}
 		list := &v1alpha1.ScheduledMachineList{} // The items are shared with the cache and must not be modified.
 		if err := c.List(ctx, list, client.MatchingFields{index.NameIndex: o.GetName()}, client.UnsafeDisableDeepCopy); err != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of the same name", "ScheduledMachine", client.ObjectKeyFromObject(o))
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledMachines of the same name", "ScheduledMachine", klog.KObj(o))
 			return nil
 		}
 		return object.RequestsForItems(list.Items, func(other *v1alpha1.ScheduledMachine) bool {

@@ -131,7 +131,7 @@ func TestLogHasTheCauseOfTheEventForAWindow(t *testing.T) {
 	p := newLoggedPool(t)
 	p.g.Expect(p.queryAt(time.Hour)).To(BeEmpty())
 	const cause = "Inactive until Fri 2026-12-18 08:00 UTC: outside the window, mon-sun 08:00 to 18:00."
-	p.g.Expect(p.queryAt(6 * time.Hour)).To(ConsistOf(ContainSubstring(`"Updated the pool" before=3 now=0 cause="` + cause + `" annotations=`)))
+	p.g.Expect(p.queryAt(6 * time.Hour)).To(ConsistOf(ContainSubstring(`"Updated the pool" Cluster="office" before=3 now=0 cause="` + cause + `" annotations=`)))
 	p.g.Expect(p.events.Events).To(Receive(Equal("Normal ScaledBySchedule Scaled from 3 to 0: " + cause)))
 }
 
@@ -183,7 +183,7 @@ func TestLogNamesAnEdit(t *testing.T) {
 		spec.GracefulShutdownTimeout = "1h"
 	})
 	p.queryAt(3 * time.Hour)
-	p.g.Expect(p.queryAt(3*time.Hour + time.Minute)).To(ConsistOf(MatchRegexp(`"Started the grace period of the pool" before=4 now=4 ` + edit)))
+	p.g.Expect(p.queryAt(3*time.Hour + time.Minute)).To(ConsistOf(MatchRegexp(`"Started the grace period of the pool" Cluster="office" before=4 now=4 ` + edit)))
 	p.g.Expect(p.queryAt(5 * time.Hour)).To(ConsistOf(ContainSubstring(`before=4 now=1 cause="Active until`)))
 }
 

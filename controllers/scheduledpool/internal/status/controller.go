@@ -27,6 +27,7 @@ import (
 	"time"
 
 	"k8s.io/client-go/tools/record"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -164,6 +165,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	rest := r.remainingRest(sp, time.Now())
 	if rest > 0 {
 		return ctrl.Result{RequeueAfter: rest}, nil
+	}
+
+	if sp.Spec.ClusterName != "" { // A selector can match the pools of several Clusters.
+		ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KRef(sp.Namespace, sp.Spec.ClusterName)))
 	}
 
 	now := r.Clock.Now()

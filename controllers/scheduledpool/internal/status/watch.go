@@ -21,6 +21,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/klog/v2"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -94,7 +95,7 @@ func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFun
 		r.nodeIndexes.Forget(cluster)
 		keys, err := schedules.SchedulesForCluster(ctx, pool.Indexed(r.Client), cluster)
 		if availability.Ignore(err) != nil {
-			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", cluster)
+			ctrl.LoggerFrom(ctx).Error(err, "Failed to list the ScheduledPools of a Cluster", "Cluster", klog.KRef(cluster.Namespace, cluster.Name))
 		}
 		for _, key := range keys {
 			requests = append(requests, reconcile.Request{NamespacedName: key})
