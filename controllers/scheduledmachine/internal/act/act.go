@@ -88,9 +88,17 @@ func (a *Actor) Run(ctx context.Context, s state.Snapshot) (state.Snapshot, deci
 	}
 }
 
-// needsConfirmation holds the actions that are unsafe to take based on a stale cache. For example, the timers of a
+// unsafeActions holds the actions that are unsafe to take based on a stale cache. For example, the timers of a
 // manager that was frozen fire before its cache shows that a user has extended the window.
-var needsConfirmation = sets.New(decide.StartDrain, decide.Uncordon, decide.DeleteMachine, decide.DeleteChildren, decide.RemoveFinalizer)
+var unsafeActions = sets.New(decide.StartDrain, decide.Uncordon, decide.DeleteMachine, decide.DeleteChildren, decide.RemoveFinalizer)
+
+// needsConfirmation reports whether the reads must be repeated without the cache before an action. That includes a
+// creation after an edit, because the cache can show that killSwitch was unset before it shows an earlier stop.
+func needsConfirmation(s state.Snapshot, action decide.Action) bool {
+	observed := s.ScheduledMachine.Status.ObservedGeneration
+	isEdited := observed != 0 && observed != s.ScheduledMachine.Generation
+	return unsafeActions.Has(action) || (action == decide.Create && isEdited)
+}
 
 // attempt performs one step and records it in done, or first repeats the reads that it depends on. If the step is
 // throttled, attempt returns a step that explains the wait.
@@ -100,7 +108,7 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 			return s, ptr.To(waitForDeletionSlot(s, slot)), nil
 		}
 	}
-	if needsConfirmation.Has(next.Action) && s.Freshness != state.Live {
+	if needsConfirmation(s, next.Action) && s.Freshness != state.Live {
 		after, err = a.Observer.Confirm(ctx, s)
 		if err == nil && !drainsSameMachine(s, after) {
 			done.Drain = nil

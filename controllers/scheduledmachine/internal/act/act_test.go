@@ -136,3 +136,28 @@ func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
 		})
 	}
 }
+
+func TestAttemptCreatesNothingAfterAnEditIfTheCacheLacksAStop(t *testing.T) {
+	g := NewWithT(t)
+	o := NewSnapshot(schedule.On)
+	sm := o.ScheduledMachine
+	sm.Spec.Schedule = v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
+	sm.Generation = 3
+	sm.Status.ObservedGeneration = 2
+	o.Cluster.Namespace = sm.Namespace
+
+	live := fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(sm, o.Cluster).Build()
+	a := newActor(fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(sm, o.Cluster).Build(), live)
+	freshness := func() state.Freshness {
+		after, _, err := a.attempt(t.Context(), o, decide.Step{Action: decide.Create}, &decide.Attempts{})
+		g.Expect(err).NotTo(HaveOccurred())
+		return after.Freshness
+	}
+	g.Expect(freshness()).To(Equal(state.Live))
+
+	g.Expect(live.Create(t.Context(), &v1alpha1.ScheduleOverride{
+		ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: inputs.OverrideKey(sm).Name},
+		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(Noon.Add(time.Hour))},
+	})).To(Succeed())
+	g.Expect(freshness()).To(Equal(state.Outdated))
+}
