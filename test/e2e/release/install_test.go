@@ -142,7 +142,7 @@ func startCluster() user {
 
 var _ = Describe("A user without a checkout", Ordered, func() {
 	const (
-		configFile      = ".config/cluster-api/clusterctl.yaml"
+		configFile      = ".cluster-api/clusterctl.yaml"
 		workloadKubectl = "kubectl --kubeconfig workload"
 	)
 	var u user

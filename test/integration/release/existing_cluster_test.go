@@ -24,7 +24,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -124,8 +123,8 @@ func expectUpgradeNeedsTheDocumentedConfiguration(g Gomega, root string, run fun
 
 	page, err := os.ReadFile(filepath.Join(root, "docs/installation.md"))
 	g.Expect(err).NotTo(HaveOccurred())
-	entry := regexp.MustCompile("(?m)^providers:\n[^`]*file://[^`]*").Find(page)
-	expectFailure(fmt.Sprintf("mkdir -p ~/.config/cluster-api; echo '%s' > ~/.config/cluster-api/clusterctl.yaml", entry), "failed to list release directories")
+	entry := documentedProvider.Find(page)
+	expectFailure(fmt.Sprintf("mkdir -p ~/.cluster-api; echo '%s' > ~/.cluster-api/clusterctl.yaml", entry), "failed to list release directories")
 
 	copyFiles, err := doctest.Scripts("docs/installation.md", "Add the provider to your clusterctl configuration")
 	g.Expect(err).NotTo(HaveOccurred())
