@@ -22,3 +22,8 @@ test-headlamp: ## Test the plugin in Chromium, with the Headlamp in HEADLAMP_SER
 	@$(MAKE) --no-print-directory headlamp-plugin
 	HEADLAMP_SERVER="$$(realpath "$(HEADLAMP_SERVER)")" HEADLAMP_FRONTEND="$$(realpath "$(HEADLAMP_FRONTEND)")" \
 		$(GO_TEST) -count=1 -timeout 45m -tags headlamp ./test/headlamp $(GOTEST_ARGS)
+
+.PHONY: record-headlamp
+record-headlamp: ## Run the manager, and record the hosts that the plugin's component tests show
+	@UPDATE_HOSTS=1 $(COMPILE) $(GO_TEST) -count=1 -timeout 45m -tags integration ./test/integration/kubectl \
+		-ginkgo.focus='recorded hosts of the Headlamp plugin' $(GOTEST_ARGS)
