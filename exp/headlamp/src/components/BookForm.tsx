@@ -129,7 +129,7 @@ function Preview(props: { row: ClusterRow; effects: Effect[]; from: number; star
         </Box>
       )}
       {warnings.map(warning => (
-        <Alert key={warning} severity="warning">
+        <Alert key={warning} severity="warning" sx={{ whiteSpace: 'pre-line' }}>
           {warning}
         </Alert>
       ))}

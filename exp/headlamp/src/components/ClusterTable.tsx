@@ -3,7 +3,7 @@ import { Box, Link, Stack, useMediaQuery } from '@mui/material';
 import type { ReactNode } from 'react';
 import type { ClusterRow } from '../status/fleet';
 import { nextChangeOf } from '../status/sizes';
-import { needsAttention, urgencyOf } from '../status/verdict';
+import { isOK, urgencyOf } from '../status/verdict';
 import { BookButton } from './actions';
 import { BookingSummary } from './BookingSummary';
 import { Note, SeverityLabel, StateLabel } from './labels';
@@ -61,15 +61,15 @@ function describeGated({ gatedNodes }: ClusterRow): string {
 function State({ row }: { row: ClusterRow }) {
   const { verdict, findings, gates, aether } = row;
   const isManaged = row.state !== 'No schedule' || gates.length + aether.length > 0;
-  const isTroubled = needsAttention(verdict);
+  const showsMessage = !isOK(verdict);
   return (
     <Box>
       <Box display="flex" flexWrap="wrap" alignItems="baseline" columnGap={1}>
         <StateLabel total={row} gated={describeGated(row)} />
-        {(isManaged || isTroubled) && <SeverityLabel verdict={verdict} />}
+        {(isManaged || showsMessage) && <SeverityLabel verdict={verdict} />}
       </Box>
       {findings.length > 1 && <Note color="text.primary">{describeFindings(findings)}</Note>}
-      {isTroubled && <Note lines={2}>{localizeTimes(shorten(verdict.message))}</Note>}
+      {showsMessage && <Note lines={2}>{localizeTimes(shorten(verdict.message))}</Note>}
     </Box>
   );
 }

@@ -71,7 +71,11 @@ function Clusters({ lists }: { lists: FleetLists }) {
           </Alert>
         ))}
         {unassigned.map(({ severity, message = '' }) => (
-          <Alert key={message} severity={severity === 'Problem' ? 'error' : 'warning'}>
+          <Alert
+            key={message}
+            severity={severity === 'Problem' ? 'error' : 'warning'}
+            sx={{ whiteSpace: 'pre-line' }}
+          >
             {localizeTimes(message)}
           </Alert>
         ))}

@@ -2,7 +2,7 @@ import { Link, Paper, Table, TableBody, TableCell, TableHead, TableRow } from '@
 import { sortBy } from 'lodash';
 import { Fragment, type ReactNode, useState } from 'react';
 import type { MachineView } from '../status/machines';
-import { needsAttention, urgentFirst } from '../status/verdict';
+import { isOK, urgentFirst } from '../status/verdict';
 import { VerdictMessage } from './labels';
 import { describeNextChange, describeOverride } from './wording';
 
@@ -71,7 +71,5 @@ export function MachineTable({ machines, renderDetails }: Props) {
 
 /** A healthy host has no message, so that its row is short. */
 function remarkOn({ verdict, overrides }: MachineView): string | undefined {
-  return needsAttention(verdict)
-    ? verdict.message || verdict.reason
-    : overrides.map(describeOverride).join();
+  return isOK(verdict) ? overrides.map(describeOverride).join() : verdict.message || verdict.reason;
 }

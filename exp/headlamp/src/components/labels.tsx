@@ -31,6 +31,7 @@ export function Note({ children, lines, lead, color = 'text.secondary' }: NotePr
       color={color}
       title={lines ? children : undefined}
       sx={{
+        whiteSpace: 'pre-line',
         overflowWrap: 'anywhere',
         overflow: 'hidden',
         display: '-webkit-box',

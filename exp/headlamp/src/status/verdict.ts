@@ -9,6 +9,10 @@ export function rankOf(verdict: Verdict): number {
   return severities.indexOf(verdict.severity);
 }
 
+export function isOK(verdict: Verdict): boolean {
+  return verdict.severity === 'OK';
+}
+
 export function needsAttention(verdict: Verdict): boolean {
   return rankOf(verdict) >= severities.indexOf('Warning');
 }
