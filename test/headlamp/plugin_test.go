@@ -168,7 +168,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 
 		resize(phone)
 		dialog.button("pc-20").click()
-		Eventually(dialog.text).Should(ContainSubstring("Applied lent=true:NoSchedule"))
+		Eventually(dialog.text).Should(ContainSubstring("Taints lent=true:NoSchedule Applied Not confirmed on Node pc-20"))
 		screenshot("morning-details-390")
 	})
 

@@ -94,7 +94,10 @@ export type PoolKind = (typeof poolKinds)[number];
 
 export type Pool = Resource<{ clusterName: string; replicas?: number }, { readyReplicas: number }>;
 
-export type Machine = Resource<object, { nodeRef: { name: string } }>;
+export type Machine = Resource<
+  { taints?: (Taint & { propagation: 'Always' | 'OnInitialization' })[] },
+  { nodeRef: { name: string } }
+>;
 
 /** Each size is a number of replicas, such as "3", or the bounds of the autoscaler, such as "2-20". */
 export interface Sizes {
@@ -138,7 +141,9 @@ export type ScheduledMachine = Resource<
     nextSize: string;
     override: Override;
     outcome: Outcome;
-    machineRef: object;
+    machineRef: { name?: string };
+    nodeRef: { name: string };
+    /** The taints that the manager owns. The Node may lack them, and may have other declared ones. */
     appliedNodeTaints: Taint[];
   }
 >;

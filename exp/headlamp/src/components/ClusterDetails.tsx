@@ -9,7 +9,7 @@ import type { ClusterRow } from '../status/fleet';
 import type { AetherView, GateView } from '../status/gates';
 import type { MachineView } from '../status/machines';
 import { type Taints, taintsOfMachine, taintsOfPool } from '../status/taints';
-import { needsAttention, urgentFirst } from '../status/verdict';
+import { isOK, needsAttention, urgentFirst } from '../status/verdict';
 import { BookButton, BookingActions } from './actions';
 import { StateLabel, VerdictMessage } from './labels';
 import { ListAlerts } from './ListAlerts';
@@ -39,7 +39,10 @@ export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): v
     content: card(view, facts),
   });
   const machineCard = (view: MachineView) =>
-    card(view, { ...capacityFacts(view), ...taintFacts(taintsOfMachine(view.machine)) });
+    card(view, {
+      ...capacityFacts(view),
+      ...taintFacts(taintsOfMachine(view, machines), view.verdict),
+    });
   const sections = [
     ...row.bookings.map(view =>
       section(view, {
@@ -59,7 +62,7 @@ export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): v
           )),
           ...(view.variable ? ['The ClusterClass variable "schedule"'] : []),
         ],
-        ...taintFacts(taintsOfPool(view, row.cluster, machines)),
+        ...taintFacts(taintsOfPool(view, row.cluster, machines), view.verdict),
       })
     ),
     ...row.gates.map(view => section(view, gateFacts(view))),
@@ -78,7 +81,7 @@ export function ClusterDetails({ row, onClose }: { row: ClusterRow; onClose(): v
             { kind: 'Cluster', name: row.name },
             {
               State: <StateLabel total={row} />,
-              Status: needsAttention(row.verdict) && <Status verdict={row.verdict} />,
+              Status: !isOK(row.verdict) && <Status verdict={row.verdict} />,
               Objects: row.findings.length > 1 && describeFindings(row.findings),
               Action: <BookButton row={row} />,
             }
@@ -104,11 +107,12 @@ function capacityFacts(view: Capacity): Facts {
   };
 }
 
-function taintFacts({ declared, applied, conflicts }: Taints): Facts {
+/** Leaves out the conflicts that the card already shows as its status. */
+function taintFacts({ declared, applied, conflicts }: Taints, verdict: Verdict): Facts {
   return {
     Taints: declared.join('\n'),
-    Applied: applied.join('\n') || (declared.length > 0 && 'None'),
-    Conflicts: conflicts.join('\n'),
+    Applied: applied.join('\n'),
+    Conflicts: conflicts.filter(conflict => !verdict.message?.includes(conflict)).join('\n'),
   };
 }
 

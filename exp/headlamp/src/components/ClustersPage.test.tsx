@@ -1,8 +1,9 @@
 import { act, cleanup, fireEvent, render, screen, within } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { PoolReport } from '../api/types';
+import type { PoolReport, ScheduledMachine } from '../api/types';
 import { retryMs } from '../api/watch';
 import { fleetKinds } from '../status/fleet';
+import { conditionOf } from '../status/verdict';
 import {
   asleep,
   awake as running,
@@ -18,6 +19,7 @@ import {
   officeHours,
   publish,
 } from '../testing/objects';
+import { loadRecordedHost } from '../testing/recording';
 import { resetServer, server } from '../testing/server';
 import { ClustersPage } from './ClustersPage';
 
@@ -374,6 +376,19 @@ describe('ClustersPage', () => {
     }
   );
 
+  it('keeps the lines of a message in a row, an alert and a form', async () => {
+    const verdict = { severity: 'Problem', message: 'First line\nSecond line' } as const;
+    server.items = { ...fleet({ dev: { verdict } }), NodeGate: [gate({}, verdict)] };
+    await open();
+    await click(button);
+
+    const styles = screen
+      .getAllByText(/First line/)
+      .map(element => getComputedStyle(element.closest('[role=alert]') ?? element).whiteSpace);
+    // The form warns of both the pool and the gate.
+    expect(styles).toEqual(Array(4).fill('pre-line'));
+  });
+
   it('shows the hours in the details, and links to the objects', async () => {
     await open();
     await click('dev');
@@ -438,25 +453,7 @@ describe('ClustersPage', () => {
     expect(dialogText()).not.toContain('Active until');
   });
 
-  it('shows the taints, gates and Aether of a Cluster', async () => {
-    const nodeTaints = [
-      { key: 'a', effect: 'NoSchedule' },
-      { key: 'b', value: '1', effect: 'NoExecute' },
-    ];
-    const conflict = condition(
-      'TaintOwnershipConflict',
-      'True',
-      'TaintOwnershipConflict',
-      'b has another owner'
-    );
-    server.items.ScheduledMachine = [
-      object(
-        'gpu',
-        { clusterName: 'dev', nodeTaints },
-        { appliedNodeTaints: nodeTaints.slice(0, 1) },
-        conflict
-      ),
-    ];
+  it('shows the gates and Aether of a Cluster', async () => {
     server.items.NodeGate = [
       gate({
         clusters: 1,
@@ -474,11 +471,80 @@ describe('ClustersPage', () => {
     ];
     await open();
     await click('dev');
-    await click('gpu');
-    expect(text()).toContain(
-      'a:NoSchedule\nb=1:NoExecuteApplieda:NoScheduleConflictsb has another owner'
-    );
     expect(text()).toContain('example.com/cni-not-readyGated Nodes1StatusProgressing');
     expect(text()).toContain('meshReady agents1 of 2StatusWarningAn agent is down (NotReady)');
+  });
+});
+
+describe('ClustersPage with a host that the real manager wrote', () => {
+  const batch = 'workload=batch:NoSchedule';
+
+  /** Opens the card of a host, and returns its lines by their label. */
+  async function openCard({ metadata, spec }: ScheduledMachine): Promise<Record<string, string>> {
+    await open([metadata.namespace]);
+    await click(spec.clusterName);
+    await click(metadata.name);
+
+    const labels = [...screen.getByLabelText('ScheduledMachines').querySelectorAll('dt')];
+    return Object.fromEntries(labels.map(dt => [dt.textContent, dt.nextSibling?.textContent]));
+  }
+
+  it("lists all taints of a follower's Node with their sources", async () => {
+    const card = await openCard(loadRecordedHost('pc-follower'));
+    expect(card.Taints?.split('\n')).toEqual([
+      batch,
+      'team=ml:NoSchedule (from its pool or Cluster)',
+      "nvidia.com/gpu:NoSchedule (from the Machine's spec.taints)",
+    ]);
+    expect(card.Applied).toBe('On Node pc-follower');
+  });
+
+  it.each([
+    ['pc-bootstrap', batch, 'On Node pc-bootstrap'],
+    ['pc-asleep', batch, 'No Node'],
+    ['pc-paused', batch, 'Not confirmed on Node pc-paused'],
+    ['pc-undeleted', `${batch} (applied earlier)`, 'Not confirmed on Node pc-undeleted'],
+  ])('shows the taint of %s as %s, %s', async (name, Taints, Applied) => {
+    expect(await openCard(loadRecordedHost(name))).toMatchObject({ Taints, Applied });
+  });
+
+  it.each([
+    ['pc-changed', 'changed it from "batch" to "web"'],
+    ['pc-stripped', 'keeps removing the taint workload:NoSchedule'],
+  ])('does not call the taint of %s applied, and shows its conflict once', async (name, cause) => {
+    const card = await openCard(loadRecordedHost(name));
+    expect(card).toMatchObject({ Taints: batch, Applied: `In conflict on Node ${name}` });
+    expect(card.Status).toContain(cause);
+    expect(card.Conflicts).toBeUndefined();
+  });
+
+  it('keeps a conflict if the status has another message', async () => {
+    const host = loadRecordedHost('pc-changed');
+    host.metadata.generation = 2;
+    vi.setSystemTime(Date.now() + 120_000);
+
+    const card = await openCard(host);
+    expect(card.Status).toContain('Check that the manager is running');
+    expect(card.Applied).toBe('Not confirmed on Node pc-changed');
+    expect(card.Conflicts).toContain('changed it from "batch" to "web"');
+  });
+
+  it('shows the exceptions in the message of NodeTainted', async () => {
+    const host = loadRecordedHost('pc-bootstrap');
+    Object.assign(conditionOf(host, 'NodeTainted') ?? {}, { message: 'Skipped: a:NoExecute' });
+    expect((await openCard(host)).Applied).toBe('On Node pc-bootstrap\nSkipped: a:NoExecute');
+  });
+
+  it.each([
+    ['pc-cordoned', /Progressing.*is cordoned/s],
+    ['pc-undeleted', /Progressing.*the host is locked/s],
+  ])('explains the progress of %s in its row and for its Cluster', async (name, expected) => {
+    const { metadata, spec } = loadRecordedHost(name);
+    await open([metadata.namespace]);
+    expect(text()).toMatch(expected);
+
+    await click(spec.clusterName);
+    expect(screen.getByText(name).closest('tr')?.textContent).toMatch(expected);
+    expect(screen.getByRole('dialog').querySelector('section')?.textContent).toMatch(expected);
   });
 });

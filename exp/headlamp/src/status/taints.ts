@@ -1,5 +1,6 @@
-import { uniq } from 'lodash';
-import type { Cluster, Machine, Resource, ScheduledMachine, Taint } from '../api/types';
+import { compact, differenceBy, uniq } from 'lodash';
+import type { Cluster, Condition, Machine, Resource, Taint } from '../api/types';
+import type { MachineView } from './machines';
 import type { PoolView } from './pools';
 import { variableOf } from './variables';
 import { conditionOf } from './verdict';
@@ -24,12 +25,52 @@ function conflictsOf(object: Resource): string[] {
   return conflict?.status === 'True' ? [conflict.message ?? conflict.reason] : [];
 }
 
-export function taintsOfMachine(machine: ScheduledMachine): Taints {
+/** `machines` holds the Machines of the Cluster, or is undefined if they are unknown. */
+export function taintsOfMachine(view: MachineView, machines: Machine[] | undefined): Taints {
+  const { spec, status } = view.machine;
+  const comparison = comparisonOf(view);
+
+  const own = spec.nodeTaints ?? [];
+  const others = differenceBy(status?.appliedNodeTaints, own, each => `${each.key}:${each.effect}`);
+  // Until the manager updates the Node, it also owns the taints that were removed from the spec.
+  const sourceOfOthers = comparison ? 'from its pool or Cluster' : 'applied earlier';
+
+  const machine = machines?.find(each => each.metadata.name === status?.machineRef?.name);
+  const propagated = (machine?.spec.taints ?? []).filter(each => each.propagation === 'Always');
+
+  const declared = [
+    ...own.map(format),
+    ...others.map(taint => `${format(taint)} (${sourceOfOthers})`),
+    ...propagated.map(taint => `${format(taint)} (from the Machine's spec.taints)`),
+  ];
   return {
-    declared: (machine.spec.nodeTaints ?? []).map(format),
-    applied: (machine.status?.appliedNodeTaints ?? []).map(format),
-    conflicts: conflictsOf(machine),
+    declared,
+    applied: declared.length > 0 ? describeNode(status?.nodeRef?.name, comparison) : [],
+    conflicts: conflictsOf(view.machine),
   };
+}
+
+/** Returns the condition NodeTainted if the manager has compared the Node with the current spec. */
+function comparisonOf({ machine, state }: MachineView): Condition | undefined {
+  const tainted = conditionOf(machine, 'NodeTainted');
+  const hasResult = tainted?.status === 'True' || tainted?.reason === 'TaintOwnershipConflict';
+  const describesSpec = tainted?.observedGeneration === machine.metadata.generation;
+  const mayBeOutdated = state === 'Unknown' || state === 'Paused';
+  return hasResult && describesSpec && !mayBeOutdated ? tainted : undefined;
+}
+
+function describeNode(name: string | undefined, comparison: Condition | undefined): string[] {
+  if (!name) {
+    return ['No Node'];
+  }
+  if (!comparison) {
+    return [`Not confirmed on Node ${name}`];
+  }
+  if (comparison.status !== 'True') {
+    return [`In conflict on Node ${name}`];
+  }
+  // The message names exceptions, such as the taints that a control plane Node does not get.
+  return compact([`On Node ${name}`, comparison.message]);
 }
 
 /** `machines` holds the Machines of the Cluster, or is undefined if they are unknown. */
