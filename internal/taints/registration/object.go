@@ -32,12 +32,13 @@ type object map[string]any
 func (o object) ensure(path ...string) (object, error) {
 	current := o
 	for _, name := range path {
-		if current[name] == nil {
-			current[name] = map[string]any{}
-		}
 		nested, ok := current[name].(map[string]any)
-		if !ok {
+		if !ok && current[name] != nil {
 			return nil, errors.New(name + " must be an object")
+		}
+		if nested == nil {
+			nested = map[string]any{}
+			current[name] = nested
 		}
 		current = nested
 	}
