@@ -75,7 +75,7 @@ type contest struct {
 	conflicts []taints.Conflict
 	// delayed lists the taints whose backoff has not ended.
 	delayed []v1alpha1.NodeTaint
-	// changesAt is when the next backoff or conflict ends. It is zero without a conflict.
+	// changesAt is when the next backoff or conflict ends, or a stripped taint is written again. It is zero otherwise.
 	changesAt time.Time
 }
 
@@ -101,6 +101,16 @@ func (h *restoreHistory) contestOf(node *corev1.Node, owned []v1alpha1.NodeTaint
 		}
 	}
 	return c
+}
+
+// retryIfStripped schedules another write if an admission webhook has removed an added taint. Such a write can leave
+// the Node unchanged, so no watch event follows. The retries count as restores, and so become a conflict with a backoff.
+func (c *contest) retryIfStripped(written *corev1.Node, plan taints.Plan, now time.Time) {
+	missing := taints.For(written, recordedTaints(written)).Added
+	isMissing := func(t v1alpha1.NodeTaint) bool { return slices.Contains(missing, t) }
+	if slices.ContainsFunc(plan.Added, isMissing) {
+		c.changesAt = instants.Earliest(c.changesAt, now.Add(gate.MinConflictDelay))
+	}
 }
 
 // needsWrite reports whether a plan does more than restore delayed taints. Other changes never wait for a backoff.

@@ -17,6 +17,7 @@ limitations under the License.
 package nodes
 
 import (
+	"context"
 	"slices"
 	"testing"
 	"testing/synctest"
@@ -24,10 +25,13 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -122,5 +126,27 @@ func TestKeepEndsTheConflictIfAContestedTaintIsNoLongerDeclared(t *testing.T) {
 		c.Expect(c.keep()).To(BeZero())
 		c.Expect(c.conflict()).To(BeEmpty())
 		c.Expect(c.node.Spec.Taints).To(HaveLen(1))
+	})
+}
+
+func TestKeepReportsAConflictWithoutAWatchEventIfAWebhookStripsATaint(t *testing.T) {
+	webhook := interceptor.Funcs{Apply: func(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
+		unstructured.RemoveNestedField(o.(runtime.Unstructured).UnstructuredContent(), "spec", "taints")
+		return c.Apply(ctx, o, options...)
+	}}
+
+	synctest.Test(t, func(t *testing.T) {
+		c := &contestedNode{WithT: NewWithT(t), t: t, node: readyNode("a", "host://1"), d: newDeclaration()}
+		c.remote = fake.NewClientBuilder().WithObjects(c.node).WithInterceptorFuncs(webhook).Build()
+		c.keeper = newKeeper(c.remote, c.d)
+		c.keeper.Recorder = &record.FakeRecorder{}
+
+		for range 1 + gate.ConflictThreshold {
+			delay := c.keep()
+			c.Expect(delay).To(Equal(time.Second))
+			<-time.After(delay)
+		}
+		c.Expect(c.conflict()).To(ContainSubstring("keeps removing the taint workload:NoSchedule"))
+		c.Expect(c.keep()).To(Equal(3*time.Second), "the rest of the backoff")
 	})
 }

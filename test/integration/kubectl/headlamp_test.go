@@ -175,12 +175,6 @@ func hostWithStrippedTaint() *v1alpha1.ScheduledMachine {
 	sm := runningHost("pc-stripped")
 	stripTaintsOnEachWrite(sm.Name)
 
-	// A stripped write causes no watch event, and the manager reports a conflict only after several writes.
-	Eventually(func(g Gomega) string {
-		expectations.Reconcile(ctx, env.Client, sm)
-		return expectations.Condition(ctx, env.Client, sm, v1alpha1.TaintOwnershipConflictCondition)(g)
-	}).Should(HavePrefix("True"))
-
 	waitForVerdict(sm, "keeps removing")
 	expectNode(sm, "0 of 1")
 	return sm
