@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
@@ -279,6 +280,49 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		command := strings.Split(remedies[0], "`")[1]
 		Expect(two.Run(ctx, "sh", "-c", "cd "+confDir+" && "+command+" && rm "+plugin)).To(BeEmpty())
 		Eventually(state(pod)).Should(Equal(running))
+	})
+
+	It("lets a reset host rejoin with or without Aether after the documented cleanup", expectations.Periodic, func() {
+		scripts, err := doctest.Scripts("docs/how-to/providers.md", "Reused hosts")
+		Expect(err).NotTo(HaveOccurred())
+		Expect(scripts).To(HaveLen(1))
+		cleanup := scripts[0]
+
+		Expect(aether.Apply(ctx, manifests.Base)).To(Succeed())
+		host := addKubeadmHost("reused")
+		joinWithAether := func() {
+			runScript(host, cleanup)
+			joinHost(host, corev1.Taint{Key: gate.TaintKey, Effect: gate.TaintEffect})
+			startAttachedPod(host)
+			Eventually(host.Path(dropIn)).Should(BeARegularFile())
+		}
+		joinWithAether()
+
+		By("rejoining with Aether")
+		resetHost(host)
+		joinWithAether()
+
+		By("repeating the cleanup on the joined host, and rebooting it")
+		runScript(host, cleanup)
+		Expect(host.Path(dropIn)).To(BeARegularFile())
+		Expect(host.Path(entry)).To(BeARegularFile())
+		Expect(aether.CountBypassed(ctx, host, 2, true)).To(BeZero())
+
+		By("rejoining without Aether and without the cleanup")
+		resetHost(host)
+		deleteNamespace()
+		joinHost(host)
+		blocked := createPod(metav1.NamespaceDefault, host)
+		Eventually(sandboxErrors(blocked)).Should(ContainElement(And(
+			ContainSubstring("came from another cluster"),
+			HaveSuffix("Then delete the file "+plugin),
+		)))
+
+		By("rejoining without Aether after the cleanup")
+		resetHost(host)
+		runScript(host, cleanup)
+		joinHost(host)
+		Eventually(state(createPod(metav1.NamespaceDefault, host))).Should(Equal(running))
 	})
 })
 

@@ -51,21 +51,24 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	SetDefaultConsistentlyDuration(2 * time.Second)
 
 	var err error
-	aether, err = cluster.StartWithFlannel(ctx, controlplane.Options{Name: "aether", Out: GinkgoWriter})
+	aether, err = cluster.StartWithFlannel(ctx, controlplane.Options{Name: "aether", Kubeadm: true, Out: GinkgoWriter})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(aether.Stop)
 	watchNodes()
 	one, err = aether.AddNode(ctx, "one")
 	Expect(err).NotTo(HaveOccurred())
-	runtimes, err := binaries.EnsureRuntimes(ctx, GinkgoWriter)
-	Expect(err).NotTo(HaveOccurred())
-	two, err = aether.AddNode(ctx, "two", func(o *nodes.Options) {
-		o.Runtime = runtimes
-		// The plugins that come with containerd 2 support CNI 1.1, unlike Debian's.
-		o.Containerd = "[plugins.\"io.containerd.grpc.v1.cri\".cni]\nbin_dirs = [\"/run/runtime\", \"/opt/cni/bin\"]\n"
-	})
+	two, err = aether.AddNode(ctx, "two", withContainerd2)
 	Expect(err).NotTo(HaveOccurred())
 })
+
+// withContainerd2 is an option for AddNode that replaces Debian's containerd.
+func withContainerd2(o *nodes.Options) {
+	runtimes, err := binaries.EnsureRuntimes(ctx, GinkgoWriter)
+	Expect(err).NotTo(HaveOccurred())
+	o.Runtime = runtimes
+	// The plugins that come with containerd 2 support CNI 1.1, unlike Debian's.
+	o.Containerd = "[plugins.\"io.containerd.grpc.v1.cri\".cni]\nbin_dirs = [\"/run/runtime\", \"/opt/cni/bin\"]\n"
+}
 
 var _ = ReportAfterEach(func(report SpecReport) {
 	if report.Failed() && two != nil {
