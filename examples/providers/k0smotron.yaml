@@ -13,7 +13,7 @@ spec:
     - {days: [mon-fri], start: "08:00", end: "18:00"}
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
-  holdUntilTainted: true
+  holdUntilTainted: true   # See docs/api/node-taints.md#keep-pods-off-a-new-node.
   bootstrapSpec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: K0sWorkerConfig
@@ -22,8 +22,6 @@ spec:
       # Without Aether's agent, they keep Pods from starting.
       preK0sCommands:
       - test -e /var/lib/k0s/kubelet.conf || rm -f /etc/cni/net.d/*/zz-aether-cni.conf /etc/cni/net.d/.aether-cni-entry || true
-      # holdUntilTainted needs the Node to register with this taint.
-      args: ["--taints=startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule"]
       # The Node is named after the Machine. To use the hostname instead, set useSystemHostname: true.
   infrastructureSpec:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
