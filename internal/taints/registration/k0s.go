@@ -18,6 +18,7 @@ package registration
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -47,8 +48,11 @@ func addToK0s(config object) (isHeld bool, err error) {
 
 	command := strings.Join(args, " ")
 	usesTaintsOfProfile := k0sProfile.MatchString(command) && !k0sTaints.MatchString(command)
-	if usesTaintsOfProfile || k0sComputedTaints.MatchString(command) {
+	hasUnseenTaints := usesTaintsOfProfile || k0sComputedTaints.MatchString(command)
+	if hasUnseenTaints || config.mentions(competingTaints) {
 		return false, nil
 	}
-	return true, config.setList(append(args, "--taints="+pendingTaint), path...)
+
+	// The argument goes first, because a line break at the end of the last one ends the command.
+	return true, config.setList(slices.Insert(args, 0, "--taints="+pendingTaint), path...)
 }

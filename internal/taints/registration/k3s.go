@@ -24,13 +24,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
-var (
-	// kubeletConfigArg names kubelet configuration files. In older releases, nodeTaints replaces their taints.
-	kubeletConfigArg = regexp.MustCompile(`^(--)?config(-dir)?=`)
-	// competingTaints matches the settings in a file that replace nodeTaints, or that nodeTaints replaces. It does not
-	// match node-taint+, which appends.
-	competingTaints = regexp.MustCompile(`node-taint["']?\s*:|registerWithTaints|` + registerWithTaintsArg)
-)
+// kubeletConfigArg names kubelet configuration files. In older releases, nodeTaints replaces their taints.
+var kubeletConfigArg = regexp.MustCompile(`^(--)?config(-dir)?=`)
 
 func addToK3s(config object) (isHeld bool, err error) {
 	return addToAgentConfig(config, "spec", "agentConfig", "kubeletArgs")

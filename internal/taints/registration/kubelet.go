@@ -35,6 +35,9 @@ const (
 var (
 	// anyPendingTaint matches the pending taint with or without a value.
 	anyPendingTaint = regexp.MustCompile(regexp.QuoteMeta(v1alpha1.PendingTaint) + `(=[\w.-]*)?:NoSchedule`)
+	// competingTaints matches the settings in a file that replace the taints of a bootstrap object, or that these taints
+	// replace. It does not match node-taint+ of k3s and RKE2, which appends.
+	competingTaints = regexp.MustCompile(`node-taint["']?\s*:|registerWithTaints|` + registerWithTaintsArg)
 	// literalTaintsArg matches a text that starts with the kubelet argument, if no shell or template computes its value.
 	// The groups are the text before the value, the value, and the text after it.
 	literalTaintsArg = regexp.MustCompile(`(?s)^(` + registerWithTaintsArg + `\+?=["']?)([\w./=:,-]*\w)(["']*(?:\s.*)?)$`)

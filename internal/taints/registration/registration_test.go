@@ -59,20 +59,22 @@ func checkRows(t *testing.T, kind string, rows map[string]row) {
 }
 
 func TestAddPendingTaintKeepsTheTaintsOfK0s(t *testing.T) {
-	appended := func(args string) row { return row{`args: [` + args + `]`, `args: [` + args + `, "--taints=OURS"]`} }
+	added := func(args string) row { return row{`args: [` + args + `]`, `args: ["--taints=OURS", ` + args + `]`} }
 	checkRows(t, "K0sWorkerConfig", map[string]row{
 		"no taints":                        {``, `args: ["--taints=OURS"]`},
 		"null arguments":                   {`args: null`, `args: ["--taints=OURS"]`},
-		"the user's taints":                appended(`"--taints=a=b:NoExecute"`),
-		"other kubelet arguments":          appended(`"--kubelet-extra-args=--node-ip=$(hostname -i)"`),
+		"the user's taints":                added(`"--taints=a=b:NoExecute"`),
+		"other kubelet arguments":          added(`"--kubelet-extra-args=--node-ip=$(hostname -i)"`),
 		"already present":                  {`args: ["--taints=OURS"]`, alreadyHeld},
 		"already present with a value":     {`args: [--taints, "'a:NoExecute,KEY=true:NoSchedule'"]`, alreadyHeld},
 		"already present with a profile":   {`args: ["--profile=gpu --taints OURS"]`, alreadyHeld},
-		"the same key with another effect": appended(`"--taints=KEY:PreferNoSchedule"`),
+		"the same key with another effect": added(`"--taints=KEY:PreferNoSchedule"`),
 		"a profile":                        {`args: [--profile=gpu]`, notHeld},
 		"a profile in two items":           {`args: [--profile, gpu]`, notHeld},
 		"a profile and empty taints":       {`args: ['--taints=""', --profile gpu]`, notHeld},
-		"a profile and taints":             appended(`--profile=gpu, --taints, "a:NoSchedule"`),
+		"a profile and taints":             added(`--profile=gpu, --taints, "a:NoSchedule"`),
+		"a line break ends the command":    added(`"--labels=a=b\n"`),
+		"a kubelet drop-in":                {`files: [{path: /a.conf, content: "registerWithTaints: [{key: a}]"}]`, notHeld},
 		"taints from the host":             {`args: ["--taints=$(cat /etc/taints)"]`, notHeld},
 		"the kubelet's argument": {
 			`args: [--profile=gpu, '--kubelet-extra-args="--register-with-taints=a=b:NoExecute --v=2"']`,
@@ -154,7 +156,7 @@ func checkOnlyInserts(g Gomega, arg string) {
 	args, err := config.list("spec", "args")
 	g.Expect(err).NotTo(HaveOccurred())
 
-	allowed := []string{arg, arg + " --taints=" + pendingTaint}
+	allowed := []string{arg, "--taints=" + pendingTaint + " " + arg}
 	for i := range len(arg) + 1 {
 		allowed = append(allowed, arg[:i]+","+pendingTaint+arg[i:])
 	}
