@@ -64,6 +64,8 @@ func Describe(spec v1alpha1.ScheduledMachineSpec) string {
 		return promise + condition + "Correct spec.bootstrapSpec: " + err.Error() + "."
 	case !isHeld:
 		return promise + condition + "Add it to spec.bootstrapSpec yourself, because " + registration.Obstacle + "."
+	case spec.BootstrapSpec == nil && config.GetKind() != "KubeadmConfig": // A KubeadmConfig always gets the taint.
+		return promise + ", unless " + registration.Obstacle + "."
 	default:
 		return promise + "."
 	}

@@ -67,3 +67,8 @@ func TestPreviewPromisesTheHoldOnlyIfTheManagerAddsItsTaint(t *testing.T) {
 		NewWithT(t).Expect(plugin.ExecuteOffline(t, "preview", "-f", file)).To(ContainSubstring(want))
 	}
 }
+
+func TestPreviewNamesTheExceptionsToTheHoldOfATemplate(t *testing.T) {
+	file := plugintest.WriteFile(t, followerManifest+"  bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: K0sWorkerConfigTemplate, name: join}\n")
+	NewWithT(t).Expect(plugin.ExecuteOffline(t, "preview", "-f", file)).To(ContainSubstring("(holdUntilTainted), unless a worker profile"))
+}
