@@ -149,7 +149,7 @@ var _ = It("An upgrade and a rollback keep held Machines with a K0sWorkerConfig 
 
 	By("upgrading")
 	expectUnchangedBy(later)
-	Expect(addHosts("later", labelArg)).To(HaveExactElements(labelArg, pendingArg))
+	Expect(addHosts("later", labelArg)).To(HaveExactElements(pendingArg, labelArg))
 
 	By("rolling back")
 	expectUnchangedBy(earlier)
