@@ -136,8 +136,11 @@ func waitForVerdict(sm *v1alpha1.ScheduledMachine, text string) {
 }
 
 func followingHost() *v1alpha1.ScheduledMachine {
-	md, err := env.AddEmptyPool(ctx, cluster, "followed", infrav1.HostMachineSpec{})
-	Expect(err).NotTo(HaveOccurred())
+	Expect(env.AddMachineTemplates(ctx, "followed", infrav1.HostMachineSpec{})).To(Succeed())
+	md := environment.MachineDeployment(cluster, "followed", "followed", 0)
+	md.Spec.Template.Labels = map[string]string{"node.cluster.x-k8s.io/pool": md.Name}
+	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{{Key: "nvidia.com/gpu", Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways}}
+	Expect(env.Client.Create(ctx, md)).To(Succeed())
 	DeferCleanup(func() { expectations.Delete(ctx, env.Client, md) })
 
 	sp := environment.ScheduledPool(cluster, md.Name)
