@@ -52,7 +52,8 @@ func (r restores) forgottenAt() time.Time { return r.last.Add(gate.ConflictMemor
 
 // record counts the taints that a plan has restored. node is the Node before the write.
 // An added taint counts if the applied-taints annotation already lists it, because someone else has then removed it.
-func (h *restoreHistory) record(node *corev1.Node, plan taints.Plan, now time.Time) {
+// It also counts if an admission webhook has stripped it from the write.
+func (h *restoreHistory) record(node *corev1.Node, plan taints.Plan, stripped []v1alpha1.NodeTaint, now time.Time) {
 	applied := recordedTaints(node)
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -62,7 +63,7 @@ func (h *restoreHistory) record(node *corev1.Node, plan taints.Plan, now time.Ti
 
 	maps.DeleteFunc(h.entries, func(_ taintOnNode, r restores) bool { return !now.Before(r.forgottenAt()) })
 	for _, taint := range plan.Added {
-		if slices.Contains(applied, taint) {
+		if slices.Contains(applied, taint) || slices.Contains(stripped, taint) {
 			key := taintOnNode{node.UID, taint}
 			h.entries[key] = restores{count: h.entries[key].count + 1, last: now}
 		}
@@ -103,14 +104,17 @@ func (h *restoreHistory) contestOf(node *corev1.Node, owned []v1alpha1.NodeTaint
 	return c
 }
 
-// retryIfStripped schedules another write if an admission webhook has removed an added taint. Such a write can leave
-// the Node unchanged, so no watch event follows. The retries count as restores, and so become a conflict with a backoff.
-func (c *contest) retryIfStripped(written *corev1.Node, plan taints.Plan, now time.Time) {
-	missing := taints.For(written, recordedTaints(written)).Added
-	isMissing := func(t v1alpha1.NodeTaint) bool { return slices.Contains(missing, t) }
-	if slices.ContainsFunc(plan.Added, isMissing) {
+// afterWrite records a write that has changed node into written, and returns the new contest. A write from which an
+// admission webhook has stripped a taint can cause no watch event, so it is repeated until it counts as a conflict.
+func (h *restoreHistory) afterWrite(node, written *corev1.Node, plan taints.Plan, now time.Time) contest {
+	stripped := taints.For(written, plan.Owned).Added
+	h.record(node, plan, stripped, now)
+
+	c := h.contestOf(node, plan.Owned, now)
+	if len(stripped) > 0 {
 		c.changesAt = instants.Earliest(c.changesAt, now.Add(gate.MinConflictDelay))
 	}
+	return c
 }
 
 // needsWrite reports whether a plan does more than restore delayed taints. Other changes never wait for a backoff.

@@ -19,6 +19,7 @@ package nodes
 import (
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -130,8 +131,18 @@ func TestKeepEndsTheConflictIfAContestedTaintIsNoLongerDeclared(t *testing.T) {
 }
 
 func TestKeepReportsAConflictWithoutAWatchEventIfAWebhookStripsATaint(t *testing.T) {
+	expectConflictIfStripped(t, "spec.taints")
+}
+
+func TestKeepReportsAConflictIfAWebhookAlsoStripsTheOwnershipAnnotation(t *testing.T) {
+	expectConflictIfStripped(t, "spec.taints", "metadata.annotations")
+}
+
+func expectConflictIfStripped(t *testing.T, fields ...string) {
 	webhook := interceptor.Funcs{Apply: func(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
-		unstructured.RemoveNestedField(o.(runtime.Unstructured).UnstructuredContent(), "spec", "taints")
+		for _, field := range fields {
+			unstructured.RemoveNestedField(o.(runtime.Unstructured).UnstructuredContent(), strings.Split(field, ".")...)
+		}
 		return c.Apply(ctx, o, options...)
 	}}
 
@@ -141,7 +152,7 @@ func TestKeepReportsAConflictWithoutAWatchEventIfAWebhookStripsATaint(t *testing
 		c.keeper = newKeeper(c.remote, c.d)
 		c.keeper.Recorder = &record.FakeRecorder{}
 
-		for range 1 + gate.ConflictThreshold {
+		for range gate.ConflictThreshold {
 			delay := c.keep()
 			c.Expect(delay).To(Equal(time.Second))
 			<-time.After(delay)
