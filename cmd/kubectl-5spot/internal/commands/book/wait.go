@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -135,7 +136,7 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)
 	case isStopped && isNews && w.staysStopped(ctx, b):
 		return false, fmt.Errorf("the Nodes of Booking %s cannot start before the timeout (%s): %s. "+
-			"The Booking remains in effect: ask an administrator to end the stop, or try again after it", b.Name, ready.Reason, ready.Message)
+			"The Booking remains in effect: ask an administrator to end the stop, or try again after it", b.Name, ready.Reason, strings.TrimSuffix(ready.Message, "."))
 	default:
 		return false, nil
 	}
