@@ -74,7 +74,9 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 func (in Input) replacementAdvice() string {
 	valid := ptr.Deref(in.Findings.ObjectsValid, metav1.Condition{})
 	mayNotJoin := valid.Reason == v1alpha1.VersionSkewReason || valid.Reason == v1alpha1.ControlPlaneNotStableReason
-	if in.Want != schedule.On || in.Node.NeedsDrain || valid.Status == metav1.ConditionFalse || mayNotJoin {
+	nextMayFail := valid.Status == metav1.ConditionFalse || mayNotJoin
+	isLeaving := in.Want != schedule.On || in.Node.NeedsDrain
+	if isLeaving || nextMayFail {
 		return ""
 	}
 	return fmt.Sprintf(". To drain and replace the Machine now, end any pause, and set killSwitch until the Machine is gone: "+
@@ -117,7 +119,9 @@ func bullet(sentence string) string {
 // NamesFinalizers reports whether the status needs [state.Findings.Undeleted], because the deletion of the Machine is
 // overdue for an unknown reason.
 func NamesFinalizers(s state.Snapshot) bool {
-	return s.Machine != nil && state.IsDeleting(s.Machine) && s.Host.Obstacle == nil && outcome.IsOverdue(measureOutcome(s), v1alpha1.HostNotDeletedReason)
+	isTerminating := s.Machine != nil && state.IsDeleting(s.Machine)
+	waitsForUnknownReason := isTerminating && s.Host.Obstacle == nil
+	return waitsForUnknownReason && outcome.IsOverdue(measureOutcome(s), v1alpha1.HostNotDeletedReason)
 }
 
 // deletionRemedy returns the remedy for a deletion that does not end. Once it is overdue, there is a hint
@@ -139,7 +143,8 @@ func (in Input) deletionRemedy(measured *v1alpha1.Outcome) string {
 
 // obstacleHint describes the obstacle and its remedy in Cluster API's bullet format. It is empty if there is none.
 func obstacleHint(s state.Snapshot) string {
-	switch obstacle := s.Host.Obstacle; {
+	obstacle := s.Host.Obstacle
+	switch {
 	case obstacle == nil:
 		return ""
 	case obstacle.Final && state.IsDeleting(s.Machine):
@@ -151,7 +156,8 @@ func obstacleHint(s state.Snapshot) string {
 
 func finalizerHints(objects ...*unstructured.Unstructured) (hints string) {
 	for _, obj := range objects {
-		if obj != nil && state.IsDeleting(obj) && len(obj.GetFinalizers()) > 0 {
+		isTerminating := obj != nil && state.IsDeleting(obj)
+		if isTerminating && len(obj.GetFinalizers()) > 0 {
 			hints += bullet(stuck.FinalizerHint(obj.GroupVersionKind().GroupKind(), obj))
 		}
 	}

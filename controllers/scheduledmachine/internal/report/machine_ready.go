@@ -65,7 +65,8 @@ func (b *builder) machineReadyCondition(measured *v1alpha1.Outcome) metav1.Condi
 func machineReadiness(s state.Snapshot) *metav1.Condition {
 	ready := conditions.Get(s.Machine, clusterv1.MachineReadyCondition)
 	node := conditions.Get(s.ScheduledMachine, v1alpha1.NodeTaintedCondition)
-	if node == nil || !capi.HasNoControlPlane(s.Cluster) || !capi.IsReadyExceptForNode(s.Machine) {
+	reportsNodeItself := node != nil && capi.HasNoControlPlane(s.Cluster)
+	if !reportsNodeItself || !capi.IsReadyExceptForNode(s.Machine) {
 		return ready
 	}
 

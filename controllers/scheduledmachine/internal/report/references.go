@@ -54,7 +54,9 @@ func (b *builder) setReferences() {
 // childReference returns the reference to a bootstrap or infrastructure object. It keeps the stored one until the Machine
 // and its objects have all been deleted, also if the kind is no longer served.
 func (b *builder) childReference(obj *unstructured.Unstructured, served schema.GroupVersionKind, stored *v1alpha1.ObjectReference) *v1alpha1.ObjectReference {
-	isFullyShutDown := b.Want.Leaving() && b.Machine == nil && !b.Result.Step.IsWaiting() && b.problem == nil
+	isMachineGone := b.Want.Leaving() && b.Machine == nil
+	areObjectsGone := isMachineGone && !b.Result.Step.IsWaiting()
+	isFullyShutDown := areObjectsGone && b.problem == nil
 	switch {
 	case !served.Empty():
 		return b.objectReference(served)

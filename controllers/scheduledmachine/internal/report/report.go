@@ -129,7 +129,6 @@ func newCondition(conditionType string, conditionStatus metav1.ConditionStatus, 
 // phase returns status.phase. The cases are in order of precedence, so a problem hides even a running Machine.
 // b.problem is the error or obstacle of a step in this reconcile. A Machine that is only not Ready is still Active.
 func (b *builder) phase() v1alpha1.Phase {
-	hasRunningMachine := b.Machine != nil && !state.IsDeleting(b.Machine)
 	isOffWithSpecErrors := b.Want == schedule.Off && len(b.SpecErrors) > 0
 	isInvalid := b.Reason == v1alpha1.InvalidSpecReason || isOffWithSpecErrors
 	hasMissingReference := b.Reason == v1alpha1.ClusterNotFoundReason || missingSchedule(b.Snapshot) != ""
@@ -140,7 +139,7 @@ func (b *builder) phase() v1alpha1.Phase {
 		return v1alpha1.PhaseTerminated
 	case b.Want == schedule.Keep:
 		return v1alpha1.PhaseDisabled
-	case b.Want == schedule.On && hasRunningMachine:
+	case b.Want == schedule.On && hasRunningMachine(b.Snapshot):
 		return v1alpha1.PhaseActive
 	case b.Want == schedule.On:
 		return v1alpha1.PhasePending

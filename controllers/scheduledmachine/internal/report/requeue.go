@@ -62,7 +62,8 @@ func Later(s state.Snapshot, delay time.Duration) reconcile.Result {
 	const imminent = time.Minute
 	priority := Priority(s.ScheduledMachine)
 	transition := instants.Earliest(s.NextActivation, s.NextCleanup)
-	if s.Want == schedule.On && (transition.IsZero() || transition.Sub(s.Now) > imminent) {
+	isTransitionImminent := !transition.IsZero() && transition.Sub(s.Now) <= imminent
+	if s.Want == schedule.On && !isTransitionImminent {
 		priority = handler.LowPriority
 	}
 	return reconcile.Result{Priority: &priority, RequeueAfter: delay}

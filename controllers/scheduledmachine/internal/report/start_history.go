@@ -32,11 +32,14 @@ import (
 // nodeUsableTime returns the new status.nodeUsableTime, at which the Machine's Node first accepted Pods. No condition
 // keeps that time, because NodeGated and NodeHeld are removed.
 func nodeUsableTime(s state.Snapshot) *metav1.Time {
-	stored := s.ScheduledMachine.Status.NodeUsableTime
-	switch {
-	case s.ScheduledMachine.Spec.StartEarly != v1alpha1.StartEarlyAuto:
+	if s.ScheduledMachine.Spec.StartEarly != v1alpha1.StartEarlyAuto {
 		return nil
-	case hasUsableNode(s) && storedOutcome(s).MissingNodes != nil && !s.Machine.CreationTimestamp.Before(stored):
+	}
+
+	stored := s.ScheduledMachine.Status.NodeUsableTime
+	hasBecomeUsable := hasUsableNode(s) && storedOutcome(s).MissingNodes != nil
+	isFirstTime := hasBecomeUsable && !s.Machine.CreationTimestamp.Before(stored)
+	if isFirstTime {
 		return timeOrNil(s.RealNow.Truncate(time.Second))
 	}
 	return stored
@@ -49,7 +52,9 @@ func nodeUsableTime(s state.Snapshot) *metav1.Time {
 func lastStarts(s state.Snapshot, ready metav1.Condition, usable *metav1.Time) []v1alpha1.MachineStart {
 	sm := s.ScheduledMachine
 	isOpen := s.Want == schedule.On && s.Reason != v1alpha1.StartingEarlyReason
-	if sm.Spec.StartEarly != v1alpha1.StartEarlyAuto || !isOpen || ready.Reason != v1alpha1.MachineReadyReason || !hasUsableNode(s) {
+	recordsStarts := sm.Spec.StartEarly == v1alpha1.StartEarlyAuto && isOpen
+	hasStartToRecord := recordsStarts && ready.Reason == v1alpha1.MachineReadyReason
+	if !hasStartToRecord || !hasUsableNode(s) {
 		return sm.Status.LastStarts
 	}
 
@@ -62,7 +67,8 @@ func lastStarts(s state.Snapshot, ready metav1.Condition, usable *metav1.Time) [
 		return sm.Status.LastStarts
 	}
 
-	switch tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition).LastTransitionTime; {
+	tainted := conditions.Get(sm, v1alpha1.NodeTaintedCondition).LastTransitionTime
+	switch {
 	case start.Created.Before(usable):
 		start.Ready = *usable
 	case start.Ready.Before(&tainted):
