@@ -191,20 +191,25 @@ func (r *Checker) Restore(s Subject) { r.restore(s) }
 // After a restart, a success in the status counts as the latest result, so that not all checks are repeated at once.
 // The pool may have changed since, so that success does not count if it could cause the replacement of a Machine.
 func (r *Checker) restore(s Subject) *checkResult {
-	if last := r.lastResult(s.ScheduledMachine); last != nil {
+	last := r.lastResult(s.ScheduledMachine)
+	if last != nil {
 		status.Set(s.ScheduledMachine, last.condition)
 		last.pollAt = instants.Earliest(last.pollAt, s.nextPoll(last.checked)) // The next window may have moved.
 		return last
 	}
 
-	mayBeReplaced := s.FromPool.Pool != "" && s.Machine != nil && s.Machine.Spec.ProviderID == ""
-	if c := Current(s.ScheduledMachine); c != nil && c.Reason == v1alpha1.ObjectsAcceptedReason && !mayBeReplaced {
-		restored := r.record(s, nil)
-		restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
-		restored.pollAt = instants.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
-		return restored
+	awaitsHost := s.Machine != nil && s.Machine.Spec.ProviderID == ""
+	mayBeReplaced := awaitsHost && s.FromPool.Pool != ""
+	stored := Current(s.ScheduledMachine)
+	wasAccepted := stored != nil && stored.Reason == v1alpha1.ObjectsAcceptedReason
+	if !wasAccepted || mayBeReplaced {
+		return nil
 	}
-	return nil
+
+	restored := r.record(s, nil)
+	restored.checked = time.Time{} // The time of that check is unknown, so the first poll repeats it.
+	restored.pollAt = instants.Earliest(restored.pollAt, s.Now.Add(restartDelay+s.spreadOver(restartSpread)))
+	return restored
 }
 
 // ReportFailedCreation replaces a preflight result that the real creation has disproved. The check is repeated as
@@ -250,7 +255,9 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 		domains[i] = domain.Name
 	}
 
-	if name := s.spec().FailureDomain; name != "" && len(domains) > 0 && !slices.Contains(domains, name) {
+	name := s.spec().FailureDomain
+	canCheckDomain := name != "" && len(domains) > 0
+	if canCheckDomain && !slices.Contains(domains, name) {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.UnknownFailureDomainReason, fmt.Sprintf(
 			"%s: Cluster %s has no failure domain %s; use one of %s", s.FromPool.FailureDomainField(), s.Cluster.Name, name, strings.Join(domains, ", ")))})
 	}

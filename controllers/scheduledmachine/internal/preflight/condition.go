@@ -32,7 +32,8 @@ import (
 
 // Current returns the ObjectsValid condition, or nil if it is missing or describes an older generation.
 func Current(sm *v1alpha1.ScheduledMachine) *metav1.Condition {
-	if c := conditions.Get(sm, v1alpha1.ObjectsValidCondition); c != nil && c.ObservedGeneration == sm.Generation {
+	c := conditions.Get(sm, v1alpha1.ObjectsValidCondition)
+	if c != nil && c.ObservedGeneration == sm.Generation {
 		return c
 	}
 	return nil
@@ -45,8 +46,9 @@ func (w warning) Unwrap() error { return w.Problem }
 
 // IsWarning reports whether a condition is ObjectsValid and has the reason of a warning.
 func IsWarning(c *metav1.Condition) bool {
-	return c.Type == v1alpha1.ObjectsValidCondition && c.Status != metav1.ConditionFalse &&
-		c.Reason != v1alpha1.ObjectsAcceptedReason && c.Reason != v1alpha1.ObjectsNotCheckedReason
+	mayWarn := c.Type == v1alpha1.ObjectsValidCondition && c.Status != metav1.ConditionFalse
+	hasNoFinding := c.Reason == v1alpha1.ObjectsAcceptedReason || c.Reason == v1alpha1.ObjectsNotCheckedReason
+	return mayWarn && !hasNoFinding
 }
 
 // objectsValidCondition builds the ObjectsValid condition from the dry-run errors. The most severe error
@@ -54,17 +56,22 @@ func IsWarning(c *metav1.Condition) bool {
 // a busy API server that list varies, and every retry would write status.
 func objectsValidCondition(errs []error) metav1.Condition {
 	var messages, blockers []string
-	reason, worst, conclusive := "", severityNone, true
+	var reason string
+	worst := severityNone
+	conclusive := true
 	for _, err := range errs {
 		if providers.IsInconclusive(err) {
 			conclusive = false
-			if found := providers.DryRunBlocker.FindString(err.Error()); found != "" && !slices.Contains(blockers, found) {
+			found := providers.DryRunBlocker.FindString(err.Error())
+			if found != "" && !slices.Contains(blockers, found) {
 				blockers = append(blockers, found)
 			}
 			continue
 		}
+
 		p := status.AsProblem(v1alpha1.CreateFailedReason, err)
-		if severity := severityOf(err, p.Reason); severity > worst {
+		severity := severityOf(err, p.Reason)
+		if severity > worst {
 			reason, worst = p.Reason, severity
 		}
 		messages = append(messages, p.Message)

@@ -65,8 +65,10 @@ func newControlPlaneState(cluster *clusterv1.Cluster, controlPlane *unstructured
 	desired, _, _ := unstructured.NestedString(controlPlane.Object, "spec", "version")
 	lowest, _, _ := unstructured.NestedString(controlPlane.Object, "status", "version")
 	highest := lowest
-	if c := cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
-		lowest, highest = c.Versions[0].Version, c.Versions[len(c.Versions)-1].Version
+	reported := cluster.Status.ControlPlane
+	if reported != nil && len(reported.Versions) > 0 {
+		lowest = reported.Versions[0].Version
+		highest = reported.Versions[len(reported.Versions)-1].Version
 	}
 	return controlPlaneState{
 		version:      cmp.Or(lowest, desired, cluster.Spec.Topology.Version),
@@ -137,8 +139,13 @@ func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneR
 	if !found || last.fingerprint != fingerprint {
 		return last, false
 	}
-	isAtRest := last.err == nil && !last.state.provisioning && !last.state.isUpgrading()
-	return last, time.Since(last.realTime) < ControlPlaneTTL || (isAtRest && s.Objects.Freshness.Accepts(last.readAt))
+	if time.Since(last.realTime) < ControlPlaneTTL {
+		return last, true
+	}
+
+	isProvisioned := last.err == nil && !last.state.provisioning
+	isAtRest := isProvisioned && !last.state.isUpgrading()
+	return last, isAtRest && s.Objects.Freshness.Accepts(last.readAt)
 }
 
 // HasExternalControlPlane reports whether the Cluster's control plane is known to report status.externalManagedControlPlane.

@@ -63,7 +63,8 @@ func (d *dryRuns) all(ctx context.Context) []error {
 	s := d.subject
 	errs := d.next.CheckNames(ctx)
 	nextVersion, err := d.checker.MachineVersion(ctx, s)
-	if err == nil && nextVersion == "" && s.FollowsControlPlane() {
+	hasNoVersion := err == nil && nextVersion == ""
+	if hasNoVersion && s.FollowsControlPlane() {
 		err = warning{s.versionMissing()}
 	}
 
@@ -120,7 +121,8 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	}
 
 	err = d.checker.dryRun(ctx, s, obj, metav1.FieldValidationStrict)
-	if fields := unknownFields(err); fields != "" {
+	fields := unknownFields(err)
+	if fields != "" {
 		errs = append(errs, status.NewProblem(v1alpha1.UnknownFieldReason, fmt.Sprintf("spec.%s: %s: %s in %s has no such field, so it is dropped when the object is created; correct or remove the field",
 			c.SpecField(), fields, obj.GetKind(), obj.GetAPIVersion())))
 		// Retry without strict validation, because an unknown field hides all other errors.
@@ -212,7 +214,9 @@ func templateWarnings(c providers.Source, template *unstructured.Unstructured) [
 	if isOfClass && !c.IsFromPool {
 		warn("is owned by a ClusterClass, whose patches do not apply to a ScheduledMachine; name a pool of this Cluster in spec.templatesFrom instead")
 	}
-	if detail := providers.TemplateWarning(template); detail != "" {
+
+	detail := providers.TemplateWarning(template)
+	if detail != "" {
 		warn(detail)
 	}
 	return warnings

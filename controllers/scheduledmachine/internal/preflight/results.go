@@ -78,15 +78,20 @@ type checkResult struct {
 // isDue reports whether the check must run again. The receiver is nil if there is no result for the current spec.
 func (r *checkResult) isDue(ctx context.Context, s Subject, findings []error) bool {
 	switch {
-	case r == nil || r.findings != fmt.Sprint(findings) || r.poolHash != s.poolHash():
+	case r == nil:
 		return true
-	case r.isSuccess():
-		return !r.coversEdits(s) || (!s.Now.Before(r.pollAt) && !r.renew(ctx, s))
-	default:
+	case r.findings != fmt.Sprint(findings) || r.poolHash != s.poolHash():
+		return true
+	case !r.isSuccess():
 		// Do not repeat a dry run that has only just failed. Writing its result to the status triggers another
 		// reconcile, which would otherwise repeat it immediately.
 		return time.Since(r.realTime) > minRepeatInterval
+	case !r.coversEdits(s):
+		return true
 	}
+
+	isPollDue := !s.Now.Before(r.pollAt)
+	return isPollDue && !r.renew(ctx, s)
 }
 
 func (r *checkResult) isSuccess() bool { return r != nil && r.condition.Status == metav1.ConditionTrue }
@@ -102,7 +107,10 @@ func (r *checkResult) coversEdits(s Subject) bool {
 // has not failed. ObjectsValid does not show that, because neither changes the ScheduledMachine's generation.
 func (r *Checker) AcceptsEdits(s Subject) bool {
 	last := r.lastResult(s.ScheduledMachine)
-	return last != nil && last.condition.Status != metav1.ConditionFalse && last.poolHash == s.poolHash() && last.coversEdits(s)
+	if last == nil || last.condition.Status == metav1.ConditionFalse {
+		return false
+	}
+	return last.poolHash == s.poolHash() && last.coversEdits(s)
 }
 
 func (s Subject) poolHash() string { return providers.HashJSON(s.FromPool) }
@@ -113,11 +121,13 @@ func (r *checkResult) hasFindings() bool { return r.findings != fmt.Sprint([]err
 func (r *checkResult) renew(ctx context.Context, s Subject) bool {
 	// Removing a label or an owner ends this warning, but does not change the version of the template.
 	warnsAboutTemplate := r.condition.Reason == v1alpha1.TemplateWillGoReason
-	isValid := !warnsAboutTemplate && s.Now.Before(s.expiryOf(r.checked)) && s.hasSameInputs(ctx, r.templates)
-	if isValid {
-		r.pollAt = s.nextPoll(r.checked)
+	isRenewable := !warnsAboutTemplate && s.Now.Before(s.expiryOf(r.checked))
+	if !isRenewable || !s.hasSameInputs(ctx, r.templates) {
+		return false
 	}
-	return isValid
+
+	r.pollAt = s.nextPoll(r.checked)
+	return true
 }
 
 // record stores the current ObjectsValid condition as the result of a preflight check.
@@ -158,7 +168,8 @@ func hashWithoutTaints(spec v1alpha1.ScheduledMachineSpec) string {
 // remove their owner references, without which `clusterctl move` leaves them behind.
 func (r *Checker) NotePause(sm *v1alpha1.ScheduledMachine) {
 	hasOwnTemplate := sm.Spec.BootstrapRef != nil || sm.Spec.InfrastructureRef != nil
-	if last := r.lastResult(sm); last != nil && hasOwnTemplate {
+	last := r.lastResult(sm)
+	if last != nil && hasOwnTemplate {
 		last.isExpired = true
 	}
 }

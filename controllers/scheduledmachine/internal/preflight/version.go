@@ -49,8 +49,10 @@ func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error)
 	if !s.FollowsControlPlane() {
 		return s.spec().Version, nil
 	}
-	if c := s.Cluster.Status.ControlPlane; c != nil && len(c.Versions) > 0 {
-		return providers.WorkerVersion(c.Versions[0].Version), nil // This is the lowest version, so no request is needed.
+
+	reported := s.Cluster.Status.ControlPlane
+	if reported != nil && len(reported.Versions) > 0 {
+		return providers.WorkerVersion(reported.Versions[0].Version), nil // This is the lowest version, so no request is needed.
 	}
 
 	controlPlane, err := r.readControlPlane(ctx, s)

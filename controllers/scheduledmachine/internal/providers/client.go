@@ -82,7 +82,8 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 		}
 	}
 
-	switch err := reader.Get(ctx, client.ObjectKeyFromObject(sm), obj); {
+	err = reader.Get(ctx, client.ObjectKeyFromObject(sm), obj)
+	switch {
 	case apierrors.IsNotFound(err):
 		return nil, nil
 	case err != nil:
@@ -168,7 +169,8 @@ func (r Client) CRDMetadata(ctx context.Context, gk schema.GroupKind) (*metav1.P
 // Cluster API uses the same version. The result is empty if the CRD has no contract label.
 func ContractVersion(labels map[string]string) string {
 	for _, contract := range []string{"v1beta2", "v1beta1"} {
-		if versions := labels[clusterv1.GroupVersion.Group+"/"+contract]; versions != "" {
+		versions := labels[clusterv1.GroupVersion.Group+"/"+contract]
+		if versions != "" {
 			return slices.MaxFunc(strings.Split(versions, "_"), version.CompareKubeAwareVersionStrings)
 		}
 	}

@@ -79,7 +79,9 @@ func (r Client) Build(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Sour
 	obj.SetName(sm.Name)
 	obj.SetNamespace(sm.Namespace)
 	annotations.AddAnnotations(obj, map[string]string{v1alpha1.SourceHashAnnotation: c.Hash.String()})
-	if host := c.FixedHost(); host != "" {
+
+	host := c.FixedHost()
+	if host != "" {
 		obj.SetLabels(util.MergeMap(map[string]string{hostLabel: HashJSON(host)}, obj.GetLabels()))
 	}
 	return obj, template, r.checkSSHKey(ctx, c, obj)
@@ -108,8 +110,9 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 // template.
 func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
 	template, err = r.readTemplate(ctx, c.Template, sm.Namespace)
+	isTransient := err != nil && IsInconclusive(err)
 	switch {
-	case apierrors.IsForbidden(err) || (err != nil && IsInconclusive(err)):
+	case isTransient || apierrors.IsForbidden(err):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.Template.Kind, c.Template.Name, err)
 	case apierrors.IsNotFound(err):
 		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",
@@ -160,13 +163,15 @@ func (r Client) Create(ctx context.Context, o client.Object, options ...client.C
 	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
 	err := r.Client.Create(ctx, o, options...)
 	if meta.IsNoMatchError(err) {
-		if served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind()); mappingErr == nil {
+		served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind())
+		if mappingErr == nil {
 			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
 		}
 	}
 
 	child, ok := o.(*unstructured.Unstructured)
-	if !ok || !apierrors.IsInvalid(err) || !strings.Contains(err.Error(), emptySpecError) {
+	isInvalidChild := ok && apierrors.IsInvalid(err)
+	if !isInvalidChild || !strings.Contains(err.Error(), emptySpecError) {
 		return err
 	}
 

@@ -40,7 +40,9 @@ func IsInconclusive(err error) bool {
 		var network net.Error // context.DeadlineExceeded also implements net.Error.
 		return errors.As(err, &network) || errors.Is(err, context.Canceled)
 	}
-	switch code := status.Status().Code; code {
+
+	code := status.Status().Code
+	switch code {
 	case http.StatusUnauthorized, http.StatusRequestTimeout, http.StatusConflict, http.StatusTooManyRequests:
 		return true
 	default:

@@ -50,7 +50,8 @@ func FindsHostByName(infrastructure schema.GroupKind) bool {
 // TemplateWarning describes a provider-specific setting that makes a template unsuitable for a
 // ScheduledMachine. It returns an empty string if there is none.
 func TemplateWarning(template *unstructured.Unstructured) string {
-	if reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse"); reuse && template.GetKind() == "Metal3MachineTemplate" {
+	reuse, _, _ := unstructured.NestedBool(template.Object, "spec", "nodeReuse")
+	if reuse && template.GetKind() == "Metal3MachineTemplate" {
 		return "has nodeReuse enabled, which requires a MachineDeployment. With Metal3 provider 1.12 or earlier, deleting the Machine would never finish; use a template without nodeReuse"
 	}
 	return ""
@@ -71,7 +72,9 @@ func BootstrapSecretName(sm metav1.Object, bootstrap schema.GroupKind) string {
 func UserDataSecretName(sm metav1.Object, bootstrap schema.GroupKind, infrastructure *unstructured.Unstructured) string {
 	_, externalCluster, _ := unstructured.NestedFieldNoCopy(infrastructure.Object, "spec", "infraClusterSecretRef")
 	namespace, _, _ := unstructured.NestedString(infrastructure.Object, "spec", "virtualMachineTemplate", "metadata", "namespace")
-	if infrastructure.GetKind() != "KubevirtMachine" || externalCluster || (namespace != "" && namespace != sm.GetNamespace()) {
+	isInOtherNamespace := namespace != "" && namespace != sm.GetNamespace()
+	runsElsewhere := externalCluster || isInOtherNamespace
+	if infrastructure.GetKind() != "KubevirtMachine" || runsElsewhere {
 		return ""
 	}
 	return BootstrapSecretName(sm, bootstrap) + "-userdata"

@@ -54,12 +54,15 @@ func hostAddress(obj *unstructured.Unstructured) string {
 	if obj.GetKind() != remoteMachine || address == "" {
 		return ""
 	}
-	if ip := net.ParseIP(address); ip != nil {
+
+	ip := net.ParseIP(address)
+	if ip != nil {
 		address = ip.String()
 	}
 
 	port := "22"
-	if value := specField(obj, "port"); value != nil {
+	value := specField(obj, "port")
+	if value != nil {
 		port = fmt.Sprint(value)
 	}
 	return net.JoinHostPort(address, port)
@@ -67,7 +70,8 @@ func hostAddress(obj *unstructured.Unstructured) string {
 
 // picksAnyFreeHost reports whether the provider chooses the host, and offers it again after the Machine's deletion.
 func picksAnyFreeHost(obj *unstructured.Unstructured) bool {
-	return obj.GetKind() == "Metal3Machine" || (obj.GetKind() == remoteMachine && specString(obj, "pool") != "")
+	isPooledRemoteMachine := obj.GetKind() == remoteMachine && specString(obj, "pool") != ""
+	return obj.GetKind() == "Metal3Machine" || isPooledRemoteMachine
 }
 
 // HostWarnings returns what can go wrong with the host of a new object when its Machine is deleted.
@@ -83,7 +87,9 @@ func HostWarnings(spec v1alpha1.ScheduledMachineSpec, obj *unstructured.Unstruct
 	}
 
 	commands, _ := specField(obj, field).([]any)
-	if bootstrap := Sources(spec).Bootstrap.Kind.Kind; hostAddress(obj) != "" && bootstrap != k0sWorkerConfig && len(commands) == 0 {
+	bootstrap := Sources(spec).Bootstrap.Kind.Kind
+	needsOwnCleanup := hostAddress(obj) != "" && bootstrap != k0sWorkerConfig
+	if needsOwnCleanup && len(commands) == 0 {
 		warnings = append(warnings, status.NewProblem(v1alpha1.NoHostCleanupReason, fmt.Sprintf(
 			"spec.infrastructureSpec.spec.%s: k0smotron resets only k0s, so the kubelet keeps running after the Machine is deleted; add commands that undo the %s", field, bootstrap)))
 	}
@@ -107,7 +113,8 @@ func (r Client) missingSSHKey(ctx context.Context, obj *unstructured.Unstructure
 		return "", nil
 	}
 
-	switch err := r.findSecret(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: name}); {
+	err := r.findSecret(ctx, client.ObjectKey{Namespace: obj.GetNamespace(), Name: name})
+	switch {
 	case apierrors.IsNotFound(err):
 		return name, nil
 	case err != nil:
@@ -155,7 +162,8 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 
 	obj.SetGroupVersionKind(gvk)
 	subject := kind.Kind + " " + machine.Name
-	switch err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj); {
+	err = r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj)
+	switch {
 	case client.IgnoreNotFound(err) != nil:
 		return nil, fmt.Errorf("reading %s: %w", subject, err)
 	case len(obj.GetFinalizers()) == 0: // k0smotron 1.x adds its finalizer only when it starts to provision.

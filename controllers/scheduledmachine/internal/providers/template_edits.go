@@ -62,10 +62,16 @@ func RecordTemplate(sm *v1alpha1.ScheduledMachine, clone, template *unstructured
 // EditedTemplate returns the [TemplateVersion] of a source's template if that has been edited since it was cloned. In
 // doubt it returns "", for example for the clone of an earlier release.
 func (r Client) EditedTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source, clone *unstructured.Unstructured) (string, error) {
-	var cloned origin
-	if c.Template == nil || HashOf(clone).Spec != c.Hash.Spec || json.Unmarshal([]byte(clone.GetAnnotations()[templateAnnotation]), &cloned) != nil {
+	isCloneOfTemplate := c.Template != nil && HashOf(clone).Spec == c.Hash.Spec
+	if !isCloneOfTemplate {
 		return "", nil
 	}
+
+	var cloned origin
+	if err := json.Unmarshal([]byte(clone.GetAnnotations()[templateAnnotation]), &cloned); err != nil {
+		return "", nil
+	}
+
 	template, err := r.readTemplate(ctx, c.Template, sm.Namespace)
 	if err != nil || !cloned.wasEdited(sm, template) {
 		return "", err
@@ -77,5 +83,6 @@ func (r Client) EditedTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachin
 func (cloned origin) wasEdited(sm *v1alpha1.ScheduledMachine, template *unstructured.Unstructured) bool {
 	wasOnlyRestored := sm.UID != cloned.Owner && template.GetGeneration() == 1
 	wasWritten := TemplateVersion(template) != cloned.Version && !wasOnlyRestored
-	return wasWritten && template.GetAPIVersion() == cloned.APIVersion && originOf(sm, template).Hash != cloned.Hash
+	hasComparableWrite := wasWritten && template.GetAPIVersion() == cloned.APIVersion
+	return hasComparableWrite && originOf(sm, template).Hash != cloned.Hash
 }
