@@ -76,7 +76,8 @@ var enqueueByPriority = handler.Funcs{
 func (r *Reconciler) isNews(e event.UpdateEvent) bool {
 	computed, found := r.computed.Get(client.ObjectKeyFromObject(e.ObjectNew))
 	isResync := e.ObjectOld.GetResourceVersion() == e.ObjectNew.GetResourceVersion()
-	if !found || isResync || e.ObjectOld.GetUID() != e.ObjectNew.GetUID() {
+	mayBeOwnWrite := found && !isResync
+	if !mayBeOwnWrite || e.ObjectOld.GetUID() != e.ObjectNew.GetUID() {
 		return true
 	}
 	return !onlyStatusChanged(e.ObjectOld, e.ObjectNew) || status.Differs(e.ObjectNew.(*v1alpha1.ScheduledMachine), computed)
@@ -120,9 +121,13 @@ func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.D
 // progress, up to maxProgressDelay.
 func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
-		if i := slices.IndexFunc(o.GetOwnerReferences(), state.IsScheduledMachine); i >= 0 {
+		i := slices.IndexFunc(o.GetOwnerReferences(), state.IsScheduledMachine)
+		if i >= 0 {
 			return o.GetOwnerReferences()[i].Name
-		} else if _, labelled := o.GetLabels()[v1alpha1.ScheduledMachineLabel]; labelled {
+		}
+
+		_, wasOwned := o.GetLabels()[v1alpha1.ScheduledMachineLabel]
+		if wasOwned {
 			return o.GetName()
 		}
 		return ""
@@ -137,7 +142,8 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(owner(e.Object), e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
-			if newOwner != "" && oldOwner == newOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
+			keepsOwner := newOwner != "" && oldOwner == newOwner
+			if keepsOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
 				key := types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner}
 				delay := min(r.progress.Remaining(key, time.Now()), maxProgressDelay)
 				enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, delay))
@@ -163,8 +169,9 @@ func isOnlyProgress(before, after client.Object) bool {
 	if !isMachine {
 		return true
 	}
-	return resultsOf(before.(*clusterv1.Machine)) == resultsOf(machine) && maps.Equal(before.GetAnnotations(), after.GetAnnotations()) &&
-		reflect.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences())
+
+	hasSameState := resultsOf(before.(*clusterv1.Machine)) == resultsOf(machine) && maps.Equal(before.GetAnnotations(), after.GetAnnotations())
+	return hasSameState && reflect.DeepEqual(before.GetOwnerReferences(), after.GetOwnerReferences())
 }
 
 // machineResults are the facts about a Machine that must be acted on or reported at once.

@@ -71,15 +71,17 @@ func (a *Actor) Run(ctx context.Context, s state.Snapshot) (state.Snapshot, deci
 		if next.Action == decide.None || done.Tried[next.Action] {
 			return s, decide.Result{Attempts: done, Step: ptr.Deref(incomplete, next), Err: errors.Join(errs, next.Err)}
 		}
+
 		after, instead, err := a.attempt(ctx, s, next, &done)
+		waitsWithoutErrors := instead != nil && errs == nil
 		switch {
 		case err == nil && after.Freshness == state.Outdated:
 			return after, decide.Result{Attempts: done, Step: next, Err: errs}
 		case instead == nil && err == nil:
 			s = after
-		case instead != nil && instead.Postponed.IsBrief() && errs == nil:
+		case waitsWithoutErrors && instead.Postponed.IsBrief():
 			return s, decide.Result{Attempts: done, Step: *instead}
-		default:
+		default: // Other steps may still be possible. The result reports the first incomplete one.
 			incomplete = cmp.Or(incomplete, instead, &next)
 			errs = errors.Join(errs, err)
 			done.Tried[next.Action] = true
@@ -97,14 +99,16 @@ var unsafeActions = sets.New(decide.StartDrain, decide.Uncordon, decide.DeleteMa
 func needsConfirmation(s state.Snapshot, action decide.Action) bool {
 	observed := s.ScheduledMachine.Status.ObservedGeneration
 	isEdited := observed != 0 && observed != s.ScheduledMachine.Generation
-	return unsafeActions.Has(action) || (action == decide.Create && isEdited)
+	createsAfterEdit := action == decide.Create && isEdited
+	return unsafeActions.Has(action) || createsAfterEdit
 }
 
 // attempt performs one step and records it in done, or first repeats the reads that it depends on. If the step is
 // throttled, attempt returns a step that explains the wait.
 func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step, done *decide.Attempts) (after state.Snapshot, instead *decide.Step, err error) {
 	if next.Action == decide.DeleteMachine {
-		if slot := a.deletionSlot(ctx, s); time.Until(slot) > 0 {
+		slot := a.deletionSlot(ctx, s)
+		if time.Until(slot) > 0 {
 			return s, ptr.To(waitForDeletionSlot(s, slot)), nil
 		}
 	}
@@ -135,7 +139,8 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 // drainsSameMachine reports whether an attempt to drain the Node also counts for a second snapshot. A newer Machine
 // could have a Node that the attempt did not find.
 func drainsSameMachine(before, after state.Snapshot) bool {
-	return before.Node.NeedsDrain && after.Node.NeedsDrain && before.Machine.ResourceVersion == after.Machine.ResourceVersion
+	bothNeedDrain := before.Node.NeedsDrain && after.Node.NeedsDrain
+	return bothNeedDrain && before.Machine.ResourceVersion == after.Machine.ResourceVersion
 }
 
 // perform sends the requests of one step. It adds what they have found to done.

@@ -51,8 +51,9 @@ func (a *Actor) EnsureMetadata(ctx context.Context, s state.Snapshot) (written b
 	sm := s.ScheduledMachine
 	clusterRecorded := state.HadCluster(sm) // Keep the Cluster as an owner until status.clusterRef records the Cluster.
 	isLegacyOwner := func(owner metav1.OwnerReference) bool { return clusterRecorded && owner.UID == s.Cluster.UID }
+	awaitsCluster := s.Cluster == nil && !clusterRecorded
 	switch {
-	case state.IsDeleting(sm) || (s.Cluster == nil && !clusterRecorded):
+	case state.IsDeleting(sm) || awaitsCluster:
 		return false, nil
 	case s.Cluster == nil:
 		return a.deleteIfClusterGone(ctx, sm)
@@ -109,7 +110,9 @@ func (a *Actor) removeFinalizer(ctx context.Context, s state.Snapshot) (state.Sn
 // nodetaints controller deletes the Nodes of all earlier Machines.
 func (a *Actor) deleteLastNode(ctx context.Context, s state.Snapshot) error {
 	orphans := slices.Contains(s.ScheduledMachine.Finalizers, metav1.FinalizerOrphanDependents)
-	if orphans || a.DeletePredecessorNodes == nil || s.ScheduledMachine.Status.NodeRef == nil || !a.Observer.ReplacesClusterAPIDrain(ctx, s) {
+	mayDeleteNodes := !orphans && a.DeletePredecessorNodes != nil
+	hasNodeToDelete := mayDeleteNodes && s.ScheduledMachine.Status.NodeRef != nil
+	if !hasNodeToDelete || !a.Observer.ReplacesClusterAPIDrain(ctx, s) {
 		return nil
 	}
 	return a.DeletePredecessorNodes(ctx, s.ScheduledMachine)

@@ -62,8 +62,9 @@ func (a *Actor) reconcileOverride(ctx context.Context, s state.Snapshot) error {
 // Cluster's WorkerMachinesUpToDate condition and replica counts from it.
 func (a *Actor) writeUpToDateCondition(ctx context.Context, s state.Snapshot) error {
 	own := conditions.Get(s.ScheduledMachine, v1alpha1.MachineUpToDateCondition)
+	hasConditionToCopy := own != nil && s.Machine != nil
 	// Let Cluster API write the first status, which a concurrent write would make it repeat.
-	if own == nil || s.Machine == nil || !conditions.Has(s.Machine, clusterv1.MachineReadyCondition) {
+	if !hasConditionToCopy || !conditions.Has(s.Machine, clusterv1.MachineReadyCondition) {
 		return nil
 	}
 
@@ -102,11 +103,15 @@ type writtenCondition struct {
 // hasCondition reports whether a cached Machine has an UpToDate condition, or lacks it only because the cache is older
 // than its write.
 func (a *Actor) hasCondition(cached *clusterv1.Machine, wanted metav1.Condition) bool {
-	isWanted := func(c *metav1.Condition) bool {
-		return c != nil && c.Status == wanted.Status && c.Message == wanted.Message
+	isWanted := func(c *metav1.Condition) bool { return c.Status == wanted.Status && c.Message == wanted.Message }
+	current := conditions.Get(cached, wanted.Type)
+	if current != nil && isWanted(current) {
+		return true
 	}
+
 	last, found := a.upToDateWrites.Get(cached.UID)
 	order, err := resourceversion.CompareResourceVersion(cached.ResourceVersion, last.resourceVersion)
-	isOlder := found && err == nil && order < 0
-	return isWanted(conditions.Get(cached, wanted.Type)) || (isOlder && isWanted(&last.Condition))
+	isCacheOlder := err == nil && order < 0
+	lacksLastWrite := found && isCacheOlder
+	return lacksLastWrite && isWanted(&last.Condition)
 }

@@ -37,9 +37,11 @@ import (
 // clusters. The zero time means immediately. Deletion is not throttled for killSwitch, or for a Machine
 // without a Node, whose deletion does not involve the workload cluster.
 func (a *Actor) deletionSlot(ctx context.Context, s state.Snapshot) time.Time {
-	if a.Answers == nil || s.ScheduledMachine.Spec.KillSwitch || !s.Machine.Status.NodeRef.IsDefined() {
+	mayThrottle := a.Answers != nil && !s.ScheduledMachine.Spec.KillSwitch
+	if !mayThrottle || !s.Machine.Status.NodeRef.IsDefined() {
 		return time.Time{}
 	}
+
 	cluster := client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}
 	return a.deletions.Reserve(cluster, s.Machine.UID, func() (bool, time.Time) { return a.Answers(ctx, cluster) })
 }

@@ -170,7 +170,10 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 // IsOutdatedAndUnprovisioned reports whether the Machine shows no host, and the next one would differ, usually to correct
 // that failure. Such a Machine is replaced unless its host is booting.
 func IsOutdatedAndUnprovisioned(s state.Snapshot) bool {
-	return state.NeverHadHost(s.Machine) && (hasAcceptedSpecOrVersionChange(s) || s.Templates.HasCorrection)
+	if !state.NeverHadHost(s.Machine) {
+		return false
+	}
+	return hasAcceptedSpecOrVersionChange(s) || s.Templates.HasCorrection
 }
 
 // hasAcceptedSpecOrVersionChange reports whether the spec, the pool or the version has changed. It is false until the preflight check

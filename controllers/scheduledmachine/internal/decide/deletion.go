@@ -70,7 +70,10 @@ func deleteOrDefer(s state.Snapshot, cause string) Step {
 
 func deferDeletion(s state.Snapshot, obstacle *providers.Obstacle) Step {
 	next := WaitFor(v1alpha1.DeletionDeferredReason, "Machine %s is kept until its provider can delete it. %s: %s", s.Machine.Name, obstacle.Cause, obstacle.Remedy)
-	switch host, kind := obstacle.Host(), obstacle.Object.GetKind(); {
+
+	host := obstacle.Host()
+	kind := obstacle.Object.GetKind()
+	switch {
 	case s.Want == schedule.On && obstacle.Final:
 		next.Message += ". To replace the Machine now, delete it and then remove the finalizers of the " + kind
 	case host != "":
@@ -105,7 +108,12 @@ func deleteAfterNodeLookup(s state.Snapshot) Step {
 // and nothing makes that urgent. Without a control plane, Cluster API never reports a missing Node, and the manager
 // finds the Node itself.
 func needsNodeLookup(s state.Snapshot) bool {
-	isUrgent := s.ScheduledMachine.Spec.KillSwitch || s.IsReclaimed()
-	mayWait := s.Want == schedule.Off || (state.IsDeleting(s.ScheduledMachine) && s.ClusterStays() && !isUrgent)
-	return mayWait && !capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
+	if s.Want != schedule.Off {
+		isDeletedAlone := state.IsDeleting(s.ScheduledMachine) && s.ClusterStays()
+		isUrgent := s.ScheduledMachine.Spec.KillSwitch || s.IsReclaimed()
+		if !isDeletedAlone || isUrgent {
+			return false
+		}
+	}
+	return !capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
 }

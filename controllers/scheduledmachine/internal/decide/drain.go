@@ -46,15 +46,15 @@ import (
 func drainFirst(s state.Snapshot, done Attempts, deletion Step) Step {
 	next := waitForDrain(s, done)
 	switch {
-	case annotations.HasPaused(s.Machine):
-	case s.AwaitsShutdownRecord(): // The drain belongs to the shutdown, which Next records.
+	case annotations.HasPaused(s.Machine): // Wait, because the drain starts again after the pause.
+	case s.AwaitsShutdownRecord(): // Wait, because the drain belongs to the shutdown, which Next records.
 	case s.CurrentDrain().Started.IsZero():
 		next.Action = StartDrain
 		next.Progress = shutdown.Drain{Started: s.DrainClock()}
 		next.DeletionCause = deletion.DeletionCause
 	case done.Drain == nil:
 		next.Action = Drain
-	case done.Drain.Postponed:
+	case done.Drain.Postponed: // Wait, because the attempt has no result yet.
 	case done.Drain.Done:
 		return deletion
 	case !drainAfter(s, done.Drain).Equal(s.CurrentDrain()):

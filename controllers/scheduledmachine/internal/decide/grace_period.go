@@ -43,7 +43,9 @@ func forClosedWindow(s state.Snapshot) Step {
 	since, _ := s.ShutdownSince()
 	work := currentNodeWork(s)
 	noNode := s.HasNoNode() || s.Node.IsMissing
-	isIdle := noNode || (work != nil && ptr.Deref(work.Pods, 1) == 0)
+	hasNoPods := work != nil && ptr.Deref(work.Pods, 1) == 0
+	isIdle := noNode || hasNoPods
+
 	stage, deadline := shutdown.ForMachine(s.ScheduledMachine.Spec).At(shutdown.Progress{Since: since, Idle: isIdle}, s.Now)
 	switch {
 	case stage == shutdown.Expired:
@@ -64,8 +66,11 @@ func forClosedWindow(s state.Snapshot) Step {
 // recorded during the current shutdown, and nil otherwise.
 func currentNodeWork(s state.Snapshot) *v1alpha1.NodeWork {
 	since, recorded := s.ShutdownSince()
-	shutdownStart, work := metav1.NewTime(since).Rfc3339Copy(), s.ScheduledMachine.Status.NodeWork
-	if !s.ScheduledMachine.Spec.ShutdownWhenIdle || !recorded || work == nil || !work.ShutdownSince.Equal(&shutdownStart) {
+	waitsForIdle := s.ScheduledMachine.Spec.ShutdownWhenIdle && recorded
+	shutdownStart := metav1.NewTime(since).Rfc3339Copy()
+	work := s.ScheduledMachine.Status.NodeWork
+	hasCount := waitsForIdle && work != nil
+	if !hasCount || !work.ShutdownSince.Equal(&shutdownStart) {
 		return nil
 	}
 	return work
@@ -80,14 +85,16 @@ func describeGracePeriod(s state.Snapshot, since time.Time, work *v1alpha1.NodeW
 	}
 
 	waitingFor := "for the Pods on the Node to be counted"
-	switch failure := conditions.GetMessage(s.ScheduledMachine, v1alpha1.IdleCheckFailedCondition); {
+	failure := conditions.GetMessage(s.ScheduledMachine, v1alpha1.IdleCheckFailedCondition)
+	switch {
 	case annotations.HasPaused(s.Machine):
 		waitingFor += ". The Node is not checked while the Machine has the annotation " + clusterv1.PausedAnnotation
 	case failure != "":
 		waitingFor += ". " + failure
 	case work != nil:
 		waitingFor = "for Pod " + work.Example
-		if more := ptr.Deref(work.Pods, 1) - 1; more > 0 {
+		more := ptr.Deref(work.Pods, 1) - 1
+		if more > 0 {
 			waitingFor += fmt.Sprintf(" and %d more", more)
 		}
 	}

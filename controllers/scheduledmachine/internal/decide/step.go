@@ -95,7 +95,8 @@ func (s Step) IsWaiting() bool { return s.Reason != "" }
 
 // FailureReason returns the reason of MachineReady if the step fails.
 func (s Step) FailureReason(want schedule.Wants) string {
-	if want != schedule.On || s.DeletionCause != "" || s.Action == DeleteChildren {
+	isDeletion := s.DeletionCause != "" || s.Action == DeleteChildren
+	if want != schedule.On || isDeletion {
 		return v1alpha1.DeleteFailedReason
 	}
 	return v1alpha1.CreateFailedReason

@@ -52,6 +52,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 		unblockDeletion(s, m, owned)
 		return m
 	}
+
 	if !state.IsDeleting(sm) && !s.IsReclaimed() {
 		shutdown.UndoSkips(&m.ObjectMeta, v1alpha1.EmergencyReclaimEvent) // The reclaim ended before the deletion started.
 	}
@@ -61,14 +62,18 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	if s.Want == schedule.Gone || s.Cluster == nil {
 		return m
 	}
+
 	if !metav1.IsControlledBy(m, sm) {
 		// Adopt the Machine. Other controllers find its ScheduledMachine through the controller reference.
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(sm, state.ScheduledMachineKind))
 	}
-	if due := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd()); !due && !state.IsForegroundDeletion(s.Cluster) {
+	isDeletionDue := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd())
+	if !isDeletionDue && !state.IsForegroundDeletion(s.Cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(s.Cluster))
 	}
-	if (s.Want != schedule.On && s.Want != schedule.Off) || len(s.SpecErrors) > 0 {
+
+	followsSchedule := s.Want == schedule.On || s.Want == schedule.Off
+	if !followsSchedule || len(s.SpecErrors) > 0 {
 		return m
 	}
 
@@ -76,6 +81,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	m.Labels = mergeOwned(m.Labels, util.MergeMap(Labels(sm, nil), copied.Labels), keysUnder(owned, "metadata", "labels"))
 	m.Spec.Taints = copied.WithValues(m.Spec.Taints, sm.Spec.NodeTaints)
 	m.Annotations = mergeOwned(m.Annotations, machineTemplate(sm).Annotations, templateAnnotationKeys(owned))
+
 	ownedSpec := keysUnder(owned, "spec") // Keep a value that another client set, unless the spec has one too.
 	if len(sm.Spec.ReadinessGates) > 0 || slices.Contains(ownedSpec, "readinessGates") {
 		m.Spec.ReadinessGates = readinessGates(sm.Spec)
@@ -94,11 +100,16 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 func unblockDeletion(s state.Snapshot, m *clusterv1.Machine, owned *fieldpath.Set) {
 	for _, key := range templateAnnotationKeys(owned) {
 		_, isWanted := machineTemplate(s.ScheduledMachine).Annotations[key]
-		if s.Want != schedule.Keep && !isWanted && key != v1alpha1.BoundPassedAnnotation {
+		hasLeftSpec := !isWanted && key != v1alpha1.BoundPassedAnnotation
+		if hasLeftSpec && s.Want != schedule.Keep {
 			delete(m.Annotations, key)
 		}
 	}
-	if stage := state.DeletionStageOf(m); !stage.WakeAt.IsZero() && !stage.WakeAt.After(s.RealNow) {
+
+	// A changed annotation makes Cluster API reconcile the Machine, and notice the timeout.
+	stage := state.DeletionStageOf(m)
+	hasTimedOut := !stage.WakeAt.IsZero() && !stage.WakeAt.After(s.RealNow)
+	if hasTimedOut {
 		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, stage.Reason)
 	}
 }
@@ -108,7 +119,7 @@ func unblockDeletion(s state.Snapshot, m *clusterv1.Machine, owned *fieldpath.Se
 func ShutdownAnnotations(s state.Snapshot) map[string]string {
 	updated := &metav1.ObjectMeta{Annotations: maps.Clone(s.Machine.Annotations)}
 	switch {
-	case state.IsDeleting(s.Machine):
+	case state.IsDeleting(s.Machine): // Its shutdown can no longer be started or cancelled.
 	case s.Want == schedule.Off:
 		since, _ := s.ShutdownSince()
 		shutdown.Start{Time: since}.SetOn(updated)

@@ -90,5 +90,6 @@ func IsBehindControlPlane(s state.Snapshot, nextVersion string) bool {
 // a version or failure domain that was removed from the spec.
 func IsOutdated(s state.Snapshot) bool {
 	hash := providers.HashOf(s.Machine)
-	return (hash.IsKnown() && hash != providers.MachineHash(s.FilledSpec())) || len(ChangedFields(s)) > 0
+	hasOtherHash := hash.IsKnown() && hash != providers.MachineHash(s.FilledSpec())
+	return hasOtherHash || len(ChangedFields(s)) > 0
 }

@@ -156,7 +156,8 @@ func (d *Drainer) FindsNoPods(ctx context.Context, cluster *clusterv1.Cluster, m
 	}
 	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
 		pods, err := v.listPods(ctx)
-		isEmpty = err == nil && noderefutil.IsNodeReady(v.node) && !slices.ContainsFunc(pods.Pods(), isRunning)
+		isListReliable := err == nil && noderefutil.IsNodeReady(v.node)
+		isEmpty = isListReliable && !slices.ContainsFunc(pods.Pods(), isRunning)
 		return err
 	})
 	return result.Outcome == workload.Done && isEmpty
@@ -233,9 +234,14 @@ type unlistedPods struct{ error }
 
 func (v visit) listPods(ctx context.Context) (*capidrain.PodDeleteList, error) {
 	pods, err := v.helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
+	if err == nil || ctx.Err() != nil {
+		return pods, err
+	}
+
 	var transport *url.Error
 	var rejection apierrors.APIStatus
-	if err == nil || ctx.Err() != nil || errors.As(err, &transport) || errors.As(err, &rejection) {
+	isFailedRequest := errors.As(err, &transport) || errors.As(err, &rejection)
+	if isFailedRequest {
 		return pods, err
 	}
 	return nil, unlistedPods{err}
@@ -270,7 +276,8 @@ func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machin
 
 	candidates = slices.DeleteFunc(candidates, func(node corev1.Node) bool {
 		owner := node.Annotations[clusterv1.MachineAnnotation]
-		return node.Spec.ProviderID != machine.Spec.ProviderID || (owner != "" && owner != machine.Name)
+		isOfOtherMachine := owner != "" && owner != machine.Name
+		return node.Spec.ProviderID != machine.Spec.ProviderID || isOfOtherMachine
 	})
 	if len(candidates) == 0 {
 		return "", nil

@@ -62,7 +62,8 @@ func (v visit) attachedVolumes(ctx context.Context) (sets.Set[string], error) {
 	names := sets.New[string]()
 	for _, attachment := range attachments.Items {
 		volume := attachment.Spec.Source.PersistentVolumeName
-		if attachment.Spec.NodeName == v.node.Name && attachment.Status.Attached && volume != nil {
+		isAttachedToNode := attachment.Spec.NodeName == v.node.Name && attachment.Status.Attached
+		if isAttachedToNode && volume != nil {
 			names.Insert(*volume)
 		}
 	}

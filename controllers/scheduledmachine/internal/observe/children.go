@@ -83,12 +83,14 @@ func childKinds(s state.Snapshot) []schema.GroupKind {
 func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, error) {
 	sm := s.ScheduledMachine
 	// The nodetaints controller deletes the previous Machine's Node and then clears status.nodeRef.
-	if ref := sm.Status.NodeRef; ref != nil && ref.UID != "" {
+	ref := sm.Status.NodeRef
+	if ref != nil && ref.UID != "" {
 		return "Node " + ref.Name, nil
 	}
 
 	secret := providers.BootstrapSecretName(sm, s.Sources.Bootstrap.Kind)
-	if orphaned, err := o.checkSecretName(ctx, s, secret); err != nil || orphaned {
+	orphaned, err := o.checkSecretName(ctx, s, secret)
+	if err != nil || orphaned {
 		return "Secret " + secret, err
 	}
 
@@ -97,7 +99,8 @@ func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, 
 		return "", nil
 	}
 
-	switch obj, err := o.Objects.Get(ctx, claim, sm, true); {
+	obj, err := o.Objects.Get(ctx, claim, sm, true)
+	switch {
 	case apierrors.IsForbidden(err): // The role of the first release lacks this permission.
 		ctrl.LoggerFrom(ctx).Error(err, "Not waiting for the claim of the previous Machine: grant the manager get on its kind", "kind", claim.Kind)
 	case err != nil && !meta.IsNoMatchError(err): // Older provider versions do not serve the claim kind.

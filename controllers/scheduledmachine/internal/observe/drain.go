@@ -31,11 +31,15 @@ import (
 // mustDrain reports whether the deletion of the Machine is due, and the manager has to drain its Node first.
 func (o *Observer) mustDrain(ctx context.Context, s state.Snapshot) bool {
 	skips := s.DrainSkips()
-	needsNoDrain := s.HasNoNode() || (skips.Pods && skips.Volumes) || s.IsReclaimed()
+	skipsAllSteps := skips.Pods && skips.Volumes
+	hasNothingToDrain := s.HasNoNode() || skipsAllSteps
+	needsNoDrain := hasNothingToDrain || s.IsReclaimed()
 	if state.IsDeleting(s.Machine) || needsNoDrain {
 		return false
 	}
-	return decide.IsDeletionDue(s) && s.Machine.Spec.ClusterName == s.ScheduledMachine.Spec.ClusterName && o.ReplacesClusterAPIDrain(ctx, s)
+
+	isDueInOwnCluster := decide.IsDeletionDue(s) && s.Machine.Spec.ClusterName == s.ScheduledMachine.Spec.ClusterName
+	return isDueInOwnCluster && o.ReplacesClusterAPIDrain(ctx, s)
 }
 
 // ReplacesClusterAPIDrain reports whether Cluster API may neither drain nor delete the Nodes of a Cluster that stays.

@@ -71,7 +71,8 @@ func (e *Expectations) isPending(uid types.UID) bool {
 // time.
 func (e *Expectations) ClearOnMachineEvents() predicate.Funcs {
 	clearCreation := func(machine client.Object) bool {
-		if owner := metav1.GetControllerOfNoCopy(machine); owner != nil {
+		owner := metav1.GetControllerOfNoCopy(machine)
+		if owner != nil {
 			e.pending.Delete(owner.UID)
 		}
 		return true

@@ -44,7 +44,8 @@ func (o *Observer) subjectOfCheck(s state.Snapshot) preflight.Subject {
 	subject := o.subject(s)
 	subject.ScheduledMachine = new(*s.ScheduledMachine)
 	subject.ScheduledMachine.Status.Conditions = nil
-	if stored := preflight.Current(s.ScheduledMachine); stored != nil {
+	stored := preflight.Current(s.ScheduledMachine)
+	if stored != nil {
 		subject.ScheduledMachine.Status.Conditions = []metav1.Condition{*stored}
 	}
 	return subject
@@ -54,12 +55,15 @@ func (o *Observer) subjectOfCheck(s state.Snapshot) preflight.Subject {
 func (o *Observer) checkNextMachine(ctx context.Context, s state.Snapshot, result decide.Result) (found state.Findings) {
 	subject := o.subjectOfCheck(s)
 	problem := result.Step.Problem
-	hasOtherProblem := problem != nil && problem != s.Creation.VersionBlocker && problem != s.FromPool.Problem
+	isFoundByCheck := problem == s.Creation.VersionBlocker || problem == s.FromPool.Problem
+	hasOtherProblem := problem != nil && !isFoundByCheck
+	hasFailed := result.Err != nil || hasOtherProblem
 	switch {
 	case result.Err != nil && result.Step.Action == decide.Create:
 		o.preflight.ReportFailedCreation(subject, result.Err)
-	case result.Err != nil || hasOtherProblem || len(s.SpecErrors) > 0 || // Another problem must be fixed first.
-		!s.ClusterStays() || state.IsDeleting(s.ScheduledMachine): // There will be no next Machine.
+	case hasFailed || len(s.SpecErrors) > 0: // Another problem must be fixed first.
+		o.preflight.Restore(subject)
+	case !s.ClusterStays() || state.IsDeleting(s.ScheduledMachine): // There will be no next Machine.
 		o.preflight.Restore(subject)
 	default:
 		subject.NoticeWarning = noticeWarning(s)
@@ -104,7 +108,9 @@ func (n nextMachine) Child(ctx context.Context, objects providers.Client, c prov
 	}
 	obj.SetLabels(desired.Labels(sm, obj.GetLabels()))
 	obj.SetOwnerReferences([]metav1.OwnerReference{desired.ChildOwner(sm)})
-	if secret := providers.UserDataSecretName(sm, n.s.Sources.Bootstrap.Kind, obj); secret != "" && n.s.Machine == nil {
+
+	secret := providers.UserDataSecretName(sm, n.s.Sources.Bootstrap.Kind, obj)
+	if secret != "" && n.s.Machine == nil {
 		_, err = n.o.checkSecretName(ctx, n.s, secret)
 	}
 	return obj, template, err
@@ -130,8 +136,10 @@ func (n nextMachine) CheckOwner(ctx context.Context, c providers.Source, live bo
 	if n.s.Machine != nil {
 		return nil
 	}
+
 	obj, err := n.o.Objects.Get(ctx, c.Kind, n.s.ScheduledMachine, live)
-	if err == nil && obj != nil && !n.s.OwnsChild(obj) {
+	exists := err == nil && obj != nil
+	if exists && !n.s.OwnsChild(obj) {
 		return state.NameTaken(obj)
 	}
 	return err

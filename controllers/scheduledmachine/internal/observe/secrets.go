@@ -60,8 +60,10 @@ func (o *Observer) checkSecretName(ctx context.Context, s state.Snapshot, name s
 // same Cluster.
 func ownsSecret(s state.Snapshot, secret *corev1.Secret) bool {
 	if len(secret.OwnerReferences) == 0 {
-		return providers.HasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType && secret.Labels[clusterv1.ClusterNameLabel] == s.ScheduledMachine.Spec.ClusterName
+		isBootstrapSecret := providers.HasBootstrapData(secret) && secret.Type == clusterv1.ClusterSecretType
+		return isBootstrapSecret && secret.Labels[clusterv1.ClusterNameLabel] == s.ScheduledMachine.Spec.ClusterName
 	}
+
 	kinds := childKinds(s)
 	return slices.ContainsFunc(secret.OwnerReferences, func(ref metav1.OwnerReference) bool {
 		return ref.Name == s.ScheduledMachine.Name && slices.Contains(kinds, schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).GroupKind())

@@ -33,7 +33,8 @@ const templatePollInterval = 30 * time.Second
 func awaitsHostFromTemplate(s state.Snapshot) bool {
 	spec := s.ScheduledMachine.Spec
 	hasTemplate := spec.InfrastructureRef != nil || spec.BootstrapRef != nil || spec.TemplatesFrom != nil
-	return hasTemplate && s.Want == schedule.On && state.NeverHadHost(s.Machine)
+	startsFromTemplate := hasTemplate && s.Want == schedule.On
+	return startsFromTemplate && state.NeverHadHost(s.Machine)
 }
 
 // findTemplateEdits reads the templates of a Machine without a host. If an object cannot be read, the Machine is kept until

@@ -67,7 +67,8 @@ func configMapOf(node *corev1.Node) *corev1.ConfigMap {
 
 // arm writes the agent's ConfigMap, adds the label that its DaemonSet selects, and sets ReclaimArmed.
 func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMachine, node *corev1.Node) error {
-	switch err := writeConfig(ctx, workload, node, sm.Spec.KillIfCommands); {
+	err := writeConfig(ctx, workload, node, sm.Spec.KillIfCommands)
+	switch {
 	case apierrors.IsNotFound(err):
 		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentNotReadyReason, fmt.Sprintf(
 			"Workload cluster %s has no namespace %s, so spec.killIfCommands has no effect: install 5-Spot's reclaim agent there", sm.Spec.ClusterName, agentNamespace)))
@@ -117,7 +118,8 @@ func writeConfig(ctx context.Context, workload client.Client, node *corev1.Node,
 }
 
 func setAgentLabel(ctx context.Context, workload client.Client, node *corev1.Node, enabled bool) error {
-	if labeled := node.Labels[agentLabel] == agentEnabled; labeled == enabled {
+	labeled := node.Labels[agentLabel] == agentEnabled
+	if labeled == enabled {
 		return nil
 	}
 

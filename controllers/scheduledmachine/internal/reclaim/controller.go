@@ -127,12 +127,15 @@ var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
 // Reconcile handles one ScheduledMachine, and reports the result in its ReclaimArmed condition.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	sm := &v1alpha1.ScheduledMachine{}
-	if err := r.Client.Get(ctx, req.NamespacedName, sm); err != nil || !index.Ours(sm, r.WatchFilterValue) || !needsReconcile(sm) {
+	err := r.Client.Get(ctx, req.NamespacedName, sm)
+	isOurs := err == nil && index.Ours(sm, r.WatchFilterValue)
+	if !isOurs || !needsReconcile(sm) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 
 	objects, err := inputs.Read(ctx, r.Client, sm)
-	if err != nil || objects.Cluster == nil || annotations.IsPaused(objects.Cluster, sm) {
+	hasCluster := err == nil && objects.Cluster != nil
+	if !hasCluster || annotations.IsPaused(objects.Cluster, sm) {
 		return ctrl.Result{}, err
 	}
 
@@ -170,8 +173,9 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 		return setCordon(ctx, live, node, true)
 	}
 
+	isOwnMachine := metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == sm.Spec.ClusterName
 	switch {
-	case !metav1.IsControlledBy(machine, sm) || machine.Spec.ClusterName != sm.Spec.ClusterName || !machine.Status.NodeRef.IsDefined():
+	case !isOwnMachine || !machine.Status.NodeRef.IsDefined():
 		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
 		return workload.Result{}
 	case skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():

@@ -36,7 +36,10 @@ func (o Objects) MachineUses(c providers.Source) bool {
 // IsMissing reports whether a bootstrap or infrastructure object still has to be created. These objects
 // are never recreated for a Machine that has been provisioned.
 func (o Objects) IsMissing(c providers.Source) bool {
-	return (o.Machine == nil || !IsProvisioned(o.Machine)) && o.Children.Get(c.Role) == nil && o.MachineUses(c)
+	if o.Machine != nil && IsProvisioned(o.Machine) {
+		return false
+	}
+	return o.Children.Get(c.Role) == nil && o.MachineUses(c)
 }
 
 // ObsoleteChildren returns the bootstrap and infrastructure objects that no Machine will use. An object is
@@ -44,7 +47,13 @@ func (o Objects) IsMissing(c providers.Source) bool {
 func (s Snapshot) ObsoleteChildren() []*unstructured.Unstructured {
 	obsolete := slices.Clone(s.PreviousKindChildren)
 	for _, c := range s.Sources.All() {
-		if obj := s.Children.Get(c.Role); obj != nil && (s.Want != schedule.On || IsDeleting(obj) || providers.HashOf(obj) != c.Hash) {
+		obj := s.Children.Get(c.Role)
+		if obj == nil {
+			continue
+		}
+
+		isUnwanted := s.Want != schedule.On || IsDeleting(obj)
+		if isUnwanted || providers.HashOf(obj) != c.Hash {
 			obsolete = append(obsolete, obj)
 		}
 	}

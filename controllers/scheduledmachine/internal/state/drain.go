@@ -38,8 +38,11 @@ func (s Snapshot) HasNoNode() bool {
 // SearchesForNode reports whether the idle wait needs the manager to find out if the host has joined. Without a control
 // plane, Cluster API never reports a missing Node.
 func (s Snapshot) SearchesForNode() bool {
-	waitsForIdle := s.Machine != nil && s.Want == schedule.Off && s.ScheduledMachine.Spec.ShutdownWhenIdle
-	return waitsForIdle && capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
+	isShuttingDown := s.Machine != nil && s.Want == schedule.Off
+	if !isShuttingDown || !s.ScheduledMachine.Spec.ShutdownWhenIdle {
+		return false
+	}
+	return capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
 }
 
 // DrainSkips returns the steps of a drain that the Machine is excluded from by Cluster API's annotations. The annotations
@@ -47,7 +50,9 @@ func (s Snapshot) SearchesForNode() bool {
 func (s Snapshot) DrainSkips() drain.Skips {
 	isExcludedBy := func(annotation string) bool {
 		by, isSet := s.Machine.Annotations[annotation]
-		return isSet && (by != v1alpha1.EmergencyReclaimEvent || IsDeleting(s.ScheduledMachine))
+		isSetByReclaim := by == v1alpha1.EmergencyReclaimEvent
+		isObsolete := isSetByReclaim && !IsDeleting(s.ScheduledMachine)
+		return isSet && !isObsolete
 	}
 	return drain.Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
 }
@@ -55,9 +60,11 @@ func (s Snapshot) DrainSkips() drain.Skips {
 // CurrentDrain returns the stored drain if it belongs to the removal that is due, and otherwise the zero value. A drain
 // starts again after a pause or a restore, because the Node may have received new Pods.
 func (s Snapshot) CurrentDrain() shutdown.Drain {
-	if !s.Node.NeedsDrain || annotations.HasPaused(s.Machine) || s.AwaitsShutdownRecord() {
+	mayDrain := s.Node.NeedsDrain && !annotations.HasPaused(s.Machine)
+	if !mayDrain || s.AwaitsShutdownRecord() {
 		return shutdown.Drain{}
 	}
+
 	stored := shutdown.DrainOf(s.Machine)
 	if stored.Started.Before(s.ResumedAt()) || stored.Started.After(s.DrainClock()) {
 		return shutdown.Drain{}

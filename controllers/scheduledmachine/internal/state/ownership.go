@@ -38,8 +38,12 @@ var ScheduledMachineKind = v1alpha1.GroupVersion.WithKind("ScheduledMachine")
 
 // OwnsMachine reports whether the ScheduledMachine controls the Machine with its name, or can adopt it.
 func OwnsMachine(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
-	namesOurs := machine.Spec.InfrastructureRef.Name == sm.Name && machine.Spec.Bootstrap.ConfigRef.Name == sm.Name
-	return metav1.IsControlledBy(machine, sm) || (namesOurs && isAdoptable(sm, machine, nil))
+	if metav1.IsControlledBy(machine, sm) {
+		return true
+	}
+
+	refersToOwnChildren := machine.Spec.InfrastructureRef.Name == sm.Name && machine.Spec.Bootstrap.ConfigRef.Name == sm.Name
+	return refersToOwnChildren && isAdoptable(sm, machine, nil)
 }
 
 // OwnsChild reports whether the ScheduledMachine owns a bootstrap or infrastructure object, or can adopt
@@ -52,7 +56,10 @@ func (s Snapshot) OwnsChild(obj metav1.Object) bool {
 	if s.Machine != nil && metav1.IsControlledBy(obj, s.Machine) {
 		return true // The objects of a Machine that was adopted from 5-Spot have no other sign of ownership.
 	}
-	return parent.Owns(s.ScheduledMachine, obj) || (providers.HashOf(obj).IsKnown() && isAdoptable(s.ScheduledMachine, obj, s.Machine))
+	if parent.Owns(s.ScheduledMachine, obj) {
+		return true
+	}
+	return providers.HashOf(obj).IsKnown() && isAdoptable(s.ScheduledMachine, obj, s.Machine)
 }
 
 // isAdoptable reports whether an object has this ScheduledMachine's labels, is not owned by any
@@ -67,7 +74,8 @@ func isAdoptable(sm *v1alpha1.ScheduledMachine, obj metav1.Object, machine *clus
 	}
 	return !slices.ContainsFunc(obj.GetOwnerReferences(), func(ref metav1.OwnerReference) bool {
 		isOwnMachine := machine != nil && ref.UID == machine.UID
-		return IsScheduledMachine(ref) || (ptr.Deref(ref.Controller, false) && !isOwnMachine)
+		isOtherController := ptr.Deref(ref.Controller, false) && !isOwnMachine
+		return IsScheduledMachine(ref) || isOtherController
 	})
 }
 

@@ -32,12 +32,15 @@ const quietPeriod = 2 * time.Minute
 // has none, because a user is probably waiting for it.
 func (s Snapshot) QuietTimeLeft() time.Duration {
 	isScheduled := !s.LastTransition.IsZero() && !schedule.Overridden(s.Reason)
-	switch {
-	case s.Machine == nil || !isScheduled:
+	if s.Machine == nil || !isScheduled {
 		return 0
+	}
+
+	isStopping := s.Want == schedule.Off && IsDeleting(s.Machine)
+	switch {
 	case s.Want == schedule.On && !IsDeleting(s.Machine):
 		return max(s.LastTransition.Add(s.quietPeriodOfStart()).Sub(s.Now), 0)
-	case s.Want == schedule.Off && IsDeleting(s.Machine) && s.shutdownFollowsTransition():
+	case isStopping && s.shutdownFollowsTransition():
 		return max(s.Machine.DeletionTimestamp.Add(quietPeriod).Sub(s.RealNow), 0)
 	}
 	return 0

@@ -39,9 +39,11 @@ func (s Snapshot) IsRestored(obj *unstructured.Unstructured) bool {
 // drain, and with a Machine the provider could start a new host outside the schedule. A reclaim and the deletion of the
 // Cluster skip the drain anyway. A Cluster that has never been seen may still be restored.
 func (s Snapshot) KeepsRestoredHost() bool {
-	if s.Host.Restored == nil || s.Want == schedule.On || s.IsReclaimed() {
+	isRestoredOutsideWindow := s.Host.Restored != nil && s.Want != schedule.On
+	if !isRestoredOutsideWindow || s.IsReclaimed() {
 		return false
 	}
+
 	awaitsCluster := s.Cluster == nil && !HadCluster(s.ScheduledMachine)
 	return s.ClusterStays() || awaitsCluster
 }
@@ -49,5 +51,6 @@ func (s Snapshot) KeepsRestoredHost() bool {
 // AdoptsRestoredHost reports whether the Machine of an open window should get the restored host, even if the spec has
 // changed since the backup.
 func (s Snapshot) AdoptsRestoredHost() bool {
-	return s.Machine == nil && s.Host.Restored != nil && s.Want == schedule.On
+	needsMachine := s.Machine == nil && s.Want == schedule.On
+	return needsMachine && s.Host.Restored != nil
 }

@@ -101,7 +101,9 @@ func Evaluate(in inputs.Objects, now time.Time) Snapshot {
 // be true even if the spec is invalid or a SharedSchedule is missing, so that a reopened window still
 // cancels a shutdown.
 func (s Schedule) IsScheduledToRun() bool {
-	return s.Want == schedule.On || (s.Active && (s.Reason == v1alpha1.InvalidSpecReason || s.Reason == v1alpha1.ScheduleNotFoundReason))
+	hasScheduleProblem := s.Reason == v1alpha1.InvalidSpecReason || s.Reason == v1alpha1.ScheduleNotFoundReason
+	isOpenDespiteProblem := s.Active && hasScheduleProblem
+	return s.Want == schedule.On || isOpenDespiteProblem
 }
 
 // IsReclaimed reports whether the owner of the host has reclaimed it.
