@@ -73,11 +73,11 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	switch {
 	case waitsForOldObjects(sm):
 		return ctrl.Result{}, nil // The scheduledmachine controller reports these hosts, and may adopt them.
-	case d.Cluster != nil && d.Machine == nil && d.NodeRef != nil:
-		return ctrl.Result{}, nil // The Node of the previous Machine is about to be deleted.
 	case d.Cluster == nil:
 		conditions.Delete(sm, v1alpha1.NodeLeftBehindCondition)
 		return ctrl.Result{}, nil
+	case d.Machine == nil && d.NodeRef != nil:
+		return ctrl.Result{}, nil // The Node of the previous Machine is about to be deleted.
 	}
 
 	cluster := client.ObjectKeyFromObject(d.Cluster)
@@ -111,7 +111,8 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 func waitsForOldObjects(sm *v1alpha1.ScheduledMachine) bool {
 	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
 	keepsRestoredHost := reason == v1alpha1.NodeWithoutMachineReason
-	return keepsRestoredHost || (reason == v1alpha1.WaitingForPreviousReason && sm.Status.InfrastructureRef != nil)
+	waitsForOldHost := reason == v1alpha1.WaitingForPreviousReason && sm.Status.InfrastructureRef != nil
+	return keepsRestoredHost || waitsForOldHost
 }
 
 func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {

@@ -63,7 +63,8 @@ func reportStartupTaint(sm *v1alpha1.ScheduledMachine, d *nodes.Declaration) {
 func emitWarnings(before, sm *v1alpha1.ScheduledMachine, emit status.EmitFunc) {
 	nodes.EmitWarnings(before, sm, emit)
 	for _, t := range []string{v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition} {
-		if c := conditions.Get(sm, t); c != nil {
+		c := conditions.Get(sm, t)
+		if c != nil {
 			emit(corev1.EventTypeWarning, c.Reason, c.Message)
 		}
 	}

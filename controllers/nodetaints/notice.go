@@ -61,7 +61,8 @@ type notice struct {
 // until its time, because the schedule may be repaired before then.
 func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	sm := objects.ScheduledMachine
-	if len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil || annotations.HasPaused(sm) {
+	hasNothingToAnnounce := len(sm.Spec.ShutdownNotice) == 0 || objects.Machine == nil
+	if hasNothingToAnnounce || annotations.HasPaused(sm) {
 		return notice{}
 	}
 
@@ -70,7 +71,9 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 	notices := shutdown.ParseNotices(sm.Spec.ShutdownNotice)
 	announced, _ := time.Parse(time.RFC3339, objects.Machine.Annotations[announcedDrainAnnotation])
 	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
-	if drain.IsZero() && announced.After(now) && isUnknown(plan.At(announced)) {
+
+	isNoLongerPlanned := drain.IsZero() && announced.After(now)
+	if isNoLongerPlanned && isUnknown(plan.At(announced)) {
 		keys, next := notices.At(announced, now)
 		return notice{keys: keys, drain: announced, changesAt: instants.Earliest(next, announced)}
 	}

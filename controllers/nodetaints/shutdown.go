@@ -56,8 +56,9 @@ func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
 	switch {
 	case objects.Machine == nil || !r.isShuttingDown(objects):
 		return running
-	case !objects.Machine.DeletionTimestamp.IsZero() || objects.ScheduledMachine.Spec.KillSwitch ||
-		objects.Cluster == nil || !objects.Cluster.DeletionTimestamp.IsZero():
+	case !objects.Machine.DeletionTimestamp.IsZero() || objects.ScheduledMachine.Spec.KillSwitch:
+		return terminating
+	case objects.Cluster == nil || !objects.Cluster.DeletionTimestamp.IsZero():
 		return terminating
 	default:
 		return inGracePeriod
@@ -81,12 +82,16 @@ func (r *Reconciler) isShuttingDown(objects inputs.Objects) bool {
 // idleShutdownSince returns the start of the grace period of a Machine that waits for its Node to become idle. It
 // returns the zero time if shutdownWhenIdle is false or no grace period is running.
 func idleShutdownSince(objects inputs.Objects, now time.Time) time.Time {
-	if objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero() {
-		if plan, _ := objects.Plan(); plan.At(now).Wants == schedule.Off {
-			return shutdown.StartOf(objects.ScheduledMachine, objects.Machine).Time
-		}
+	mayWaitForIdle := objects.ScheduledMachine.Spec.ShutdownWhenIdle && objects.Machine.DeletionTimestamp.IsZero()
+	if !mayWaitForIdle {
+		return time.Time{}
 	}
-	return time.Time{}
+
+	plan, _ := objects.Plan()
+	if plan.At(now).Wants != schedule.Off {
+		return time.Time{}
+	}
+	return shutdown.StartOf(objects.ScheduledMachine, objects.Machine).Time
 }
 
 func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
@@ -136,12 +141,14 @@ func (r *Reconciler) reconcileShutdownTaints(ctx context.Context, objects inputs
 
 	var work shutdown.Work
 	since := idleShutdownSince(objects, now)
-	switch hasNode := objects.Machine.Status.NodeRef.IsDefined(); {
-	case hasNode && !since.IsZero():
+	switch {
+	case !objects.Machine.Status.NodeRef.IsDefined():
+		clearIdleCheck(sm)
+	case !since.IsZero():
 		work, result = node.Close(ctx, now)
-	case hasNode && d.Closed && !sm.Spec.ShutdownWhenIdle:
+	case d.Closed && !sm.Spec.ShutdownWhenIdle:
 		result = node.Reopen(ctx)
-	case hasNode && (len(d.Notices) > 0 || d.Notified):
+	case len(d.Notices) > 0 || d.Notified:
 		result = node.Notify(ctx)
 	default:
 		clearIdleCheck(sm)

@@ -51,8 +51,10 @@ func BlockedDrain(o Owner, machines []*clusterv1.Machine) *metav1.Condition {
 	stored := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	for _, m := range machines {
 		hasTimeout := ptr.Deref(m.Spec.Deletion.NodeDrainTimeoutSeconds, 0) > 1
+		canTimeOut := m.Status.Deletion != nil && hasTimeout
 		switch {
-		case m.Status.Deletion == nil || !hasTimeout || !capi.IsDrainBlocked(m):
+		case !canTimeOut || !capi.IsDrainBlocked(m):
+			continue
 		case stored == nil:
 			return &metav1.Condition{
 				Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
@@ -73,7 +75,8 @@ func describesDrainOf(blocked *metav1.Condition, m *clusterv1.Machine) bool {
 // that it ended in time. Otherwise it returns the zero time. now must be the real time.
 func UnseenTimeout(o Owner, machines []*clusterv1.Machine, timeout time.Duration, now time.Time) (at time.Time, message string) {
 	blocked := conditions.Get(o, v1alpha1.DrainBlockedCondition)
-	if blocked == nil || timeout <= time.Second || ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
+	canTimeOut := blocked != nil && timeout > time.Second
+	if !canTimeOut || ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
 		return time.Time{}, ""
 	}
 

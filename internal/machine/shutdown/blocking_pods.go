@@ -61,7 +61,9 @@ func (n Node) BlockingPods(ctx context.Context, now time.Time) ([]string, error)
 	var names []string
 	for _, pod := range pods {
 		// A Pod in a Namespace that is newer than the list counts until the next check.
-		if namespace, known := namespaces[pod.Namespace]; (namespaces != nil && !known) || !rules.skip(pod.Labels, namespace) {
+		namespace, known := namespaces[pod.Namespace]
+		isInNewNamespace := namespaces != nil && !known
+		if isInNewNamespace || !rules.skip(pod.Labels, namespace) {
 			names = append(names, pod.Namespace+"/"+pod.Name)
 		}
 	}
@@ -93,8 +95,10 @@ func (n Node) listMetadata(ctx context.Context, listKind string, options ...clie
 // labeled to be skipped by Cluster API's drain.
 func blocksShutdown(pod metav1.Object) bool {
 	owner := metav1.GetControllerOfNoCopy(pod)
-	_, static := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]
-	return !static && (owner == nil || owner.Kind != "DaemonSet") && !hasDrainLabel(pod.GetLabels(), clusterv1.MachineDrainRuleDrainBehaviorSkip)
+	isOfDaemonSet := owner != nil && owner.Kind == "DaemonSet"
+	_, isStatic := pod.GetAnnotations()[corev1.MirrorPodAnnotationKey]
+	neverFinishes := isOfDaemonSet || isStatic
+	return !neverFinishes && !hasDrainLabel(pod.GetLabels(), clusterv1.MachineDrainRuleDrainBehaviorSkip)
 }
 
 // hasDrainLabel reports whether a Pod's labels request a drain behavior, such as wait-completed for WaitCompleted.
@@ -143,12 +147,16 @@ func (rules drainRules) skip(pod, namespace labels.Set) bool {
 			return selects(s.Selector, pod) && selects(s.NamespaceSelector, namespace)
 		})
 	})
-	return first >= 0 && rules[first].Spec.Drain.Behavior == clusterv1.MachineDrainRuleDrainBehaviorSkip &&
-		!hasDrainLabel(pod, clusterv1.MachineDrainRuleDrainBehaviorWaitCompleted)
+	isSkippedByRule := first >= 0 && rules[first].Spec.Drain.Behavior == clusterv1.MachineDrainRuleDrainBehaviorSkip
+	return isSkippedByRule && !hasDrainLabel(pod, clusterv1.MachineDrainRuleDrainBehaviorWaitCompleted)
 }
 
 // selects reports whether a selector of a MachineDrainRule matches. An omitted selector matches everything.
 func selects(selector *metav1.LabelSelector, set labels.Set) bool {
+	if selector == nil {
+		return true
+	}
+
 	parsed, err := metav1.LabelSelectorAsSelector(selector)
-	return selector == nil || (err == nil && parsed.Matches(set))
+	return err == nil && parsed.Matches(set)
 }

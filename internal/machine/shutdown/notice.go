@@ -50,7 +50,9 @@ type Notices []Notice
 // ParseNotices converts the field shutdownNotice. It ignores entries that the API server would reject.
 func ParseNotices(entries []string) (all Notices) {
 	for _, entry := range entries {
-		if d := durationOr(entry, 0); d > 0 && d <= 24*time.Hour && d%time.Second == 0 {
+		d := durationOr(entry, 0)
+		isInRange := d > 0 && d <= 24*time.Hour
+		if isInRange && d%time.Second == 0 {
 			all = all.Union(Notices{Notice(d)})
 		}
 	}
@@ -85,10 +87,14 @@ func (all Notices) At(drain, now time.Time) (keys []string, next time.Time) {
 func (p Policy) NextDrain(plan *schedule.Plan, since, now time.Time) time.Time {
 	for i := 0; i < MaxTransitions && !now.IsZero(); i++ {
 		state := plan.At(now)
-		if drain := cmp.Or(since, now).Add(p.GracePeriod); state.Wants == schedule.Off && (state.Until.IsZero() || state.Until.After(drain)) {
+		drain := cmp.Or(since, now).Add(p.GracePeriod)
+		outlastsGracePeriod := state.Until.IsZero() || state.Until.After(drain)
+		if state.Wants == schedule.Off && outlastsGracePeriod {
 			return drain
 		}
-		since, now = time.Time{}, state.Until
+
+		since = time.Time{}
+		now = state.Until
 	}
 	return time.Time{}
 }
@@ -106,12 +112,19 @@ func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Ti
 		opens, found = plan.Previous(now)
 	}
 
-	for i := 0; i < MaxTransitions && found && opens.Before(now.AddDate(0, 0, 7)); i++ {
+	for range MaxTransitions {
+		opensWithinWeek := found && opens.Before(now.AddDate(0, 0, 7))
+		if !opensWithinWeek {
+			break
+		}
+
 		drain := p.NextDrain(plan, time.Time{}, opens)
 		if drain.IsZero() {
 			break
 		}
-		if !all[0].Start(drain).After(cmp.Or(plan.At(opens).Opens, opens)) {
+
+		windowStart := cmp.Or(plan.At(opens).Opens, opens) // Opens differs during an early start.
+		if !all[0].Start(drain).After(windowStart) {
 			return fmt.Sprintf("shutdownNotice %s covers a whole window, in which only Pods that tolerate %s can start: shorten the notice, or lengthen the window", all[0], all[0].Key())
 		}
 		opens, found = plan.Next(drain)

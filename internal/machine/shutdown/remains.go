@@ -112,10 +112,17 @@ func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
 
 	// Cluster API can be the first to notice the Machine's own timeouts. Its times have whole seconds.
 	own := Policy{}.drainTimeout(m)
-	drainWasEnded := own > 0 && !steps.NodeDrainStartTime.IsZero() && !drainEnd.Before(steps.NodeDrainStartTime.Add(own))
-	waitWasEnded := stage == Terminating && p.VolumeTimeout(m) > 0 && !now.Before(volumeDeadline) && hasAttachedVolumes(m)
+	hasDrainDeadline := own > 0 && !steps.NodeDrainStartTime.IsZero()
+	drainWasEnded := hasDrainDeadline && !drainEnd.Before(steps.NodeDrainStartTime.Add(own))
 
-	r := Remains{Pods: stage == DrainOverdue || drainWasEnded, Volumes: stage == VolumesOverdue || waitWasEnded}
+	hadVolumeDeadline := stage == Terminating && p.VolumeTimeout(m) > 0
+	isPastVolumeDeadline := hadVolumeDeadline && !now.Before(volumeDeadline)
+	waitWasEnded := isPastVolumeDeadline && hasAttachedVolumes(m)
+
+	r := Remains{
+		Pods:    stage == DrainOverdue || drainWasEnded,
+		Volumes: stage == VolumesOverdue || waitWasEnded,
+	}
 	if stage != Terminating {
 		r.Report = conditions.GetMessage(m, clusterv1.MachineDeletingCondition)
 	}

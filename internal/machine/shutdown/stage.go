@@ -72,7 +72,8 @@ type Progress struct {
 // there is no such limit. For a terminating Machine, now must be the real time, because Cluster API records
 // when each step starts.
 func (p Policy) At(progress Progress, now time.Time) (Stage, time.Time) {
-	switch end := progress.Since.Add(p.GracePeriod); {
+	end := progress.Since.Add(p.GracePeriod)
+	switch {
 	case progress.Machine != nil && !progress.Machine.DeletionTimestamp.IsZero():
 		return p.deletionAt(progress.Machine, now)
 	case progress.Since.IsZero():
@@ -90,7 +91,8 @@ func (p Policy) At(progress Progress, now time.Time) (Stage, time.Time) {
 
 func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, time.Time) {
 	limit := func(started metav1.Time, timeout time.Duration, waiting, overdue Stage) (Stage, time.Time) {
-		switch deadline := started.Add(timeout); {
+		deadline := started.Add(timeout)
+		switch {
 		case started.IsZero() || timeout <= 0:
 			return waiting, time.Time{}
 		case now.Before(deadline):
@@ -130,7 +132,8 @@ func ShorterTimeout(a, b time.Duration) time.Duration {
 // forever. The Machine's own timeout always applies. Without one, the wait is limited if the drain is, because
 // the Pods that outlast a drain never release their volumes.
 func (p Policy) VolumeTimeout(machine *clusterv1.Machine) time.Duration {
-	switch own := machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds; {
+	own := machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds
+	switch {
 	case own != nil:
 		return time.Duration(*own) * time.Second
 	case ptr.Deref(p.DrainTimeout, 0) > 0:
