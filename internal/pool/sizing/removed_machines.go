@@ -37,14 +37,19 @@ import (
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
 
-// TrackScaleDown returns the record to store when the manager sets the replicas. now must be the real time.
+// TrackScaleDown returns the record to store when the manager sets the replicas, or nil if none is needed. The record
+// distinguishes the Machines that a scale-down removes from those that are deleted for other reasons. now must be the real time.
 func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now time.Time) *ScaleDown {
 	draining := s.ScaledAway(machines)
-	outdated := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining && len(draining) == 0
-	switch {
-	case replicas == s.Replicas && !outdated:
+	isDraining := len(draining) > 0
+	hasGrownSince := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining
+	isFinished := hasGrownSince && !isDraining
+	if replicas == s.Replicas && !isFinished {
 		return s.ScaleDown
-	case len(machines) == 0 || (replicas >= s.Replicas && len(draining) == 0):
+	}
+
+	removesMachines := replicas < s.Replicas || isDraining
+	if len(machines) == 0 || !removesMachines {
 		return nil
 	}
 
@@ -58,7 +63,9 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 	}
 
 	for i := range machines {
-		if m := &machines[i]; !m.DeletionTimestamp.IsZero() && !slices.Contains(draining, m) {
+		m := &machines[i]
+		isDeletedByOthers := !m.DeletionTimestamp.IsZero() && !slices.Contains(draining, m)
+		if isDeletedByOthers {
 			next.Excluded = append(next.Excluded, m.Name)
 		}
 	}
