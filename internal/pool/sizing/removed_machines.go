@@ -43,8 +43,8 @@ func (s State) TrackScaleDown(replicas int32, machines []clusterv1.Machine, now 
 	draining := s.ScaledAway(machines)
 	isDraining := len(draining) > 0
 	hasGrownSince := s.ScaleDown != nil && replicas > s.ScaleDown.Remaining
-	isFinished := hasGrownSince && !isDraining
-	if replicas == s.Replicas && !isFinished {
+	isRecordOutdated := hasGrownSince && !isDraining
+	if replicas == s.Replicas && !isRecordOutdated {
 		return s.ScaleDown
 	}
 

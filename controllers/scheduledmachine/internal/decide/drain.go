@@ -54,7 +54,7 @@ func drainFirst(s state.Snapshot, done Attempts, deletion Step) Step {
 		next.DeletionCause = deletion.DeletionCause
 	case done.Drain == nil:
 		next.Action = Drain
-	case done.Drain.Postponed: // Wait, because the attempt has no result yet.
+	case done.Drain.Postponed: // Wait, because no attempt could be made yet.
 	case done.Drain.Done:
 		return deletion
 	case !drainAfter(s, done.Drain).Equal(s.CurrentDrain()):

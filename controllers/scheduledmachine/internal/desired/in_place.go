@@ -67,8 +67,8 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 		// Adopt the Machine. Other controllers find its ScheduledMachine through the controller reference.
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, *metav1.NewControllerRef(sm, state.ScheduledMachineKind))
 	}
-	isDeletionDue := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd())
-	if !isDeletionDue && !state.IsForegroundDeletion(s.Cluster) {
+	hasGracePeriodEnded := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd())
+	if !hasGracePeriodEnded && !state.IsForegroundDeletion(s.Cluster) {
 		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(s.Cluster))
 	}
 

@@ -55,8 +55,8 @@ func (b *builder) setReferences() {
 // and its objects have all been deleted, also if the kind is no longer served.
 func (b *builder) childReference(obj *unstructured.Unstructured, served schema.GroupVersionKind, stored *v1alpha1.ObjectReference) *v1alpha1.ObjectReference {
 	isMachineGone := b.Want.Leaving() && b.Machine == nil
-	areObjectsGone := isMachineGone && !b.Result.Step.IsWaiting()
-	isFullyShutDown := areObjectsGone && b.problem == nil
+	hasNoStepLeft := isMachineGone && !b.Result.Step.IsWaiting()
+	isFullyShutDown := hasNoStepLeft && b.problem == nil
 	switch {
 	case !served.Empty():
 		return b.objectReference(served)

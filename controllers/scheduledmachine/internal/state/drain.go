@@ -51,8 +51,8 @@ func (s Snapshot) DrainSkips() drain.Skips {
 	isExcludedBy := func(annotation string) bool {
 		by, isSet := s.Machine.Annotations[annotation]
 		isSetByReclaim := by == v1alpha1.EmergencyReclaimEvent
-		isObsolete := isSetByReclaim && !IsDeleting(s.ScheduledMachine)
-		return isSet && !isObsolete
+		mayBeObsolete := isSetByReclaim && !IsDeleting(s.ScheduledMachine)
+		return isSet && !mayBeObsolete
 	}
 	return drain.Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
 }

@@ -39,8 +39,8 @@ func (s Snapshot) IsRestored(obj *unstructured.Unstructured) bool {
 // drain, and with a Machine the provider could start a new host outside the schedule. A reclaim and the deletion of the
 // Cluster skip the drain anyway. A Cluster that has never been seen may still be restored.
 func (s Snapshot) KeepsRestoredHost() bool {
-	isRestoredOutsideWindow := s.Host.Restored != nil && s.Want != schedule.On
-	if !isRestoredOutsideWindow || s.IsReclaimed() {
+	isRestoredButNotWanted := s.Host.Restored != nil && s.Want != schedule.On
+	if !isRestoredButNotWanted || s.IsReclaimed() {
 		return false
 	}
 
