@@ -98,14 +98,17 @@ func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), at)})
 }
 
-// reconcileShutdown reconciles the Node of a Machine that is shutting down, and writes the status.
+// reconcileShutdown reconciles the Node of a Machine that is shutting down, and writes the status. It changes that Node
+// only during a grace period. A Machine has none once it is being deleted, with killSwitch, or if its Cluster is missing
+// or being deleted.
 func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage, notices []string) (ctrl.Result, error) {
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
 	d := r.newDeclaration(ctx, objects, stage, notices)
 	left, leftErr := r.reconcileLeftNodes(ctx, sm, d)
-	if stage == terminating {
+
+	if stage != inGracePeriod {
 		keepUnreportedName(sm, d)
 		conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.

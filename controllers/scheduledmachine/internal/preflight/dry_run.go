@@ -41,9 +41,9 @@ type dryRuns struct {
 	checker *Checker
 	subject Subject
 	next    Builder
-	// isRepeated is true if the previous check of the same spec has succeeded. The check can then share its requests
+	// lastCheckSucceeded is true if the previous check of the same spec has succeeded. The check can then share its requests
 	// with equal ScheduledMachines. The first one cannot, because a provider or a policy may reject only some names.
-	isRepeated bool
+	lastCheckSucceeded bool
 	// templates receives the versions of the templates that were used.
 	templates templateVersions
 	// unowned receives the templates that the Cluster should own, but does not.
@@ -54,7 +54,7 @@ func (r *Checker) newDryRuns(s Subject, next Builder, last *checkResult) *dryRun
 	if last.isSuccess() {
 		s = s.WithRecentReads()
 	}
-	return &dryRuns{checker: r, subject: s, next: next, isRepeated: last.isSuccess()}
+	return &dryRuns{checker: r, subject: s, next: next, lastCheckSucceeded: last.isSuccess()}
 }
 
 // all creates the next Machine and its bootstrap and infrastructure objects in a dry run. It returns
@@ -141,7 +141,7 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 // isAcceptedForAll reports whether a repeated check can rely on one dry run for all objects that differ only in their
 // names. If that dry run fails, each ScheduledMachine sends its own, so that its message names its own object.
 func (d *dryRuns) isAcceptedForAll(ctx context.Context, o client.Object, validation string) bool {
-	if !d.isRepeated {
+	if !d.lastCheckSucceeded {
 		return false
 	}
 

@@ -43,8 +43,9 @@ func (s Subject) HasSkewPolicyWait() bool {
 	return s.ScheduledMachine.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait
 }
 
-// MachineVersion returns the Kubernetes version for a new Machine. It is empty if the bootstrap spec has its own
-// version, or if the control plane reports none.
+// MachineVersion returns the Kubernetes version for a new Machine: that of the spec or its pool, or else that of the
+// control plane. Without the former, it is empty if an embedded bootstrap spec has its own version. If the control plane
+// reports none, it is empty too, or an error if the bootstrap provider requires a version.
 func (r *Checker) MachineVersion(ctx context.Context, s Subject) (string, error) {
 	if !s.FollowsControlPlane() {
 		return s.spec().Version, nil

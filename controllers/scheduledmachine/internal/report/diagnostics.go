@@ -85,7 +85,8 @@ func (in Input) replacementAdvice() string {
 		"kubectl wait machine.cluster.x-k8s.io %[1]s -n %[2]s --for=delete --timeout=49h)`", in.ScheduledMachine.Name, in.ScheduledMachine.Namespace)
 }
 
-// describeMissingNode names the step of the start that the Machine has not passed, or returns nil if its Node is Ready.
+// describeMissingNode names the step of the start that the Machine has not passed. It returns nil if the status shows
+// no such step, which does not prove that the Node is Ready.
 func describeMissingNode(s state.Snapshot) *status.Problem {
 	sm := s.ScheduledMachine
 	nodeReason := conditions.GetReason(sm, v1alpha1.NodeTaintedCondition)

@@ -33,7 +33,7 @@ type HostDeletion struct {
 	shutdown.Remains
 }
 
-// HostDeletionOf returns that moment for a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
+// HostDeletionOf returns the [HostDeletion] of a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
 // is the same Machine or an earlier version, which still shows what Cluster API waited for.
 func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *HostDeletion {
 	if machine == nil || !IsDeleting(machine) {
