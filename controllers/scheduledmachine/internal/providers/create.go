@@ -110,9 +110,9 @@ func fromEmbedded(e *v1alpha1.EmbeddedObject) (*unstructured.Unstructured, error
 // template.
 func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine, c Source) (obj, template *unstructured.Unstructured, err error) {
 	template, err = r.readTemplate(ctx, c.Template, sm.Namespace)
-	isTransient := err != nil && IsInconclusive(err)
+	isInconclusive := err != nil && IsInconclusive(err)
 	switch {
-	case isTransient || apierrors.IsForbidden(err):
+	case isInconclusive || apierrors.IsForbidden(err):
 		return nil, nil, fmt.Errorf("reading %s %s: %w", c.Template.Kind, c.Template.Name, err)
 	case apierrors.IsNotFound(err):
 		return nil, nil, status.NewProblem(v1alpha1.TemplateNotFoundReason, fmt.Sprintf("spec.%s: %s %s in namespace %s does not exist; create the template or refer to a different one",

@@ -75,8 +75,8 @@ func (in Input) replacementAdvice() string {
 	valid := ptr.Deref(in.Findings.ObjectsValid, metav1.Condition{})
 	mayNotJoin := valid.Reason == v1alpha1.VersionSkewReason || valid.Reason == v1alpha1.ControlPlaneNotStableReason
 	nextMayFail := valid.Status == metav1.ConditionFalse || mayNotJoin
-	isLeaving := in.Want != schedule.On || in.Node.NeedsDrain
-	if isLeaving || nextMayFail {
+	isWanted := in.Want == schedule.On && !in.Node.NeedsDrain
+	if !isWanted || nextMayFail {
 		return ""
 	}
 	return fmt.Sprintf(". To drain and replace the Machine now, end any pause, and set killSwitch until the Machine is gone: "+

@@ -139,7 +139,7 @@ func (b *builder) phase() v1alpha1.Phase {
 		return v1alpha1.PhaseTerminated
 	case b.Want == schedule.Keep:
 		return v1alpha1.PhaseDisabled
-	case b.Want == schedule.On && hasRunningMachine(b.Snapshot):
+	case b.Want == schedule.On && hasUndeletedMachine(b.Snapshot):
 		return v1alpha1.PhaseActive
 	case b.Want == schedule.On:
 		return v1alpha1.PhasePending
