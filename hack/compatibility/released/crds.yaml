@@ -2525,8 +2525,9 @@ spec:
                   holdUntilTainted keeps Pods off a new Node until its nodeTaints are applied. The Node registers with the
                   taint startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule. When the Node is Ready, a
                   single write adds the nodeTaints and removes this startup taint. The startup taint is added to a
-                  KubeadmConfig automatically. For other bootstrap providers, add it to the bootstrap configuration
-                  yourself, but not to the template of a pool. A change applies to the next Machine. Defaults to false.
+                  KubeadmConfig, K0sWorkerConfig, RKE2Config or KThreesConfig automatically, unless a named worker profile or
+                  a file can set the Node's taints. Otherwise, add it to the bootstrap configuration yourself, but not to the
+                  template of a pool. A change applies to the next Machine. Defaults to false.
                 type: boolean
               infrastructureRef:
                 description: infrastructureRef refers to an infrastructure template
