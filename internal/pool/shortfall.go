@@ -80,16 +80,31 @@ func blockedScaleUp(ctx context.Context, c client.Reader, p Pool) (string, error
 		messages = append(messages, conditions.GetMessage(&sets[i], clusterv1.ScalingUpCondition))
 	}
 
-	messages = slices.DeleteFunc(messages, func(message string) bool { return !capi.IsScaleUpBlocked(message) })
-	if len(messages) == 0 {
-		return "", nil
-	}
+	return describeObstacle(messages), nil
+}
 
-	message := singleLine(slices.Min(messages)) // The order of the list is random.
-	if capi.HasFailedPreflightCheck(message) && !capi.AwaitsNewControlPlane(message) {
-		message += ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation
+// describeObstacle returns the obstacle in the messages of ScalingUp conditions with its remedy, or "". It names the
+// wait for a new control plane only if no message has another obstacle.
+func describeObstacle(messages []string) string {
+	var waitForControlPlane string
+	for _, message := range slices.Sorted(slices.Values(messages)) { // The order of the MachineSets is random.
+		if !capi.IsScaleUpBlocked(message) {
+			continue
+		}
+
+		cause := singleLine(message)
+		switch {
+		case capi.AwaitsNewControlPlane(message):
+			waitForControlPlane = cause
+		case capi.HasFailedPreflightCheck(message):
+			return cause + ". Fix the cause, or list the check in the pool's annotation " + clusterv1.MachineSetSkipPreflightChecksAnnotation
+		case capi.LacksTemplate(message):
+			return cause + ". Create the template, or correct the reference in the pool"
+		default:
+			return cause
+		}
 	}
-	return message, nil
+	return waitForControlPlane
 }
 
 // BlockedDrain returns Cluster API's message about the first Machine from whose Node a Pod cannot be evicted,

@@ -31,3 +31,11 @@ func TestUnreadyMachineGivesTheRemedyForADeletedNode(t *testing.T) {
 	}}
 	NewWithT(t).Expect(unreadyMachine([]clusterv1.Machine{m})).To(Equal("Machine a: Node a has been deleted. Delete the Machine to replace it"))
 }
+
+func TestDescribeObstaclePrefersAMissingTemplateToANewControlPlane(t *testing.T) {
+	const start = "Scaling up from 0 to 2 replicas:\n* Blocked because "
+	NewWithT(t).Expect(describeObstacle([]string{
+		start + `KubeadmControlPlane default/a is provisioning ("ControlPlaneIsStable" preflight check failed)`,
+		start + "VSphereMachineTemplate does not exist",
+	})).To(Equal("Scaling up from 0 to 2 replicas: Blocked because VSphereMachineTemplate does not exist. Create the template, or correct the reference in the pool"))
+}

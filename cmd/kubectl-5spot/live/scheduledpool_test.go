@@ -78,6 +78,25 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(HaveSuffix("The deadline is Tue 2026-12-22 08:20 CET.")))))
 }
 
+func TestExplainSchedulesOfNamesThePreflightCheckThatBlocksAMachineSet(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
+	meta := metav1.ObjectMeta{Namespace: "team", Name: "office"}
+	md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
+	set := &clusterv1.MachineSet{ObjectMeta: meta}
+	set.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
+	set.Status.Conditions = []metav1.Condition{{
+		Type:    clusterv1.ScalingUpCondition,
+		Message: "Scaling up from 0 to 2 replicas:\n* Blocked because KubeadmControlPlane team/dev is upgrading (\"ControlPlaneIsStable\" preflight check failed)",
+	}}
+	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, set).Build()}
+
+	answers, _, err := r.ExplainSchedulesOf(t.Context(), md)
+
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(answers[0].Because).To(ContainElement(MatchRegexp("team/dev is upgrading.*skip-preflight-checks")))
+}
+
 func TestExplainPoolPromisesTheSavedSizeOnlyIfThePoolNeedNotShrink(t *testing.T) {
 	g, scheme := NewWithT(t), runtime.NewScheme()
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())

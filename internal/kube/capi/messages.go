@@ -49,7 +49,15 @@ func HasOutdatedMachines(pool conditions.Getter) bool {
 }
 
 // IsScaleUpBlocked reports whether the message of a ScalingUp condition names an obstacle to creating Machines.
-func IsScaleUpBlocked(message string) bool { return strings.Contains(message, "is blocked") }
+// Cluster API uses the first phrase up to 1.14, and the second from 1.15 on.
+func IsScaleUpBlocked(message string) bool {
+	return strings.Contains(message, "is blocked") || strings.Contains(message, "Blocked because")
+}
+
+// LacksTemplate reports whether the message of a ScalingUp condition names one or more missing templates.
+func LacksTemplate(message string) bool {
+	return strings.Contains(message, " does not exist") || strings.Contains(message, " do not exist")
+}
 
 // HasFailedPreflightCheck reports whether the message of a ScalingUp condition names a failed preflight check.
 func HasFailedPreflightCheck(message string) bool {

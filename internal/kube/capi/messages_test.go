@@ -18,11 +18,6 @@ package capi
 
 import (
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -36,24 +31,6 @@ func machineWith(conditionType, message string) *clusterv1.Machine {
 		Spec:   clusterv1.MachineSpec{ProviderID: "host://1"},
 		Status: clusterv1.MachineStatus{Conditions: []metav1.Condition{{Type: conditionType, Message: message}}},
 	}
-}
-
-// reconcilerSource returns a file in core/reconcilers of the required version of Cluster API.
-func reconcilerSource(g Gomega, file string) []byte {
-	dir, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "sigs.k8s.io/cluster-api").Output()
-	g.Expect(err).NotTo(HaveOccurred())
-	code, err := os.ReadFile(filepath.Join(strings.TrimSpace(string(dir)), "core", "reconcilers", file))
-	g.Expect(err).NotTo(HaveOccurred())
-	return code
-}
-
-// formatIn returns the first string literal that contains a phrase, from the source of one of Cluster API's
-// reconcilers. An upgrade of Cluster API that rewords the message therefore fails the test.
-func formatIn(g Gomega, file, phrase string) string {
-	code := reconcilerSource(g, file)
-	format, err := strconv.Unquote(string(regexp.MustCompile(`"[^"\n]*` + phrase + `[^"\n]*"`).Find(code)))
-	g.Expect(err).NotTo(HaveOccurred(), "%s has no message with %q", file, phrase)
-	return format
 }
 
 func TestHasNoNodeRequiresAFailedSearchForAMachineWithAHost(t *testing.T) {
@@ -71,22 +48,75 @@ func TestIsDrainBlockedMatchesFailedEvictions(t *testing.T) {
 	}
 }
 
-func TestIsScaleUpBlockedMatchesObstaclesButNotProgress(t *testing.T) {
-	const file = "machineset/machineset_controller_status.go"
+// scalingUp holds the results of the functions that read the message of a ScalingUp condition.
+type scalingUp struct{ blocked, lacksTemplate, failedCheck, newControlPlane, wouldBlock bool }
+
+func readScalingUp(message string) scalingUp {
+	return scalingUp{
+		blocked:         IsScaleUpBlocked(message),
+		lacksTemplate:   LacksTemplate(message),
+		failedCheck:     HasFailedPreflightCheck(message),
+		newControlPlane: AwaitsNewControlPlane(message),
+		wouldBlock:      WouldBlockScaleUp(message),
+	}
+}
+
+func TestScalingUpIsReadInTheWordingOfEachSupportedVersion(t *testing.T) {
+	const (
+		progress     = "Scaling up from 0 to 2 replicas"
+		template     = "HostMachineTemplate does not exist"
+		templates    = "KubeadmConfigTemplate and HostMachineTemplate do not exist"
+		upgrading    = `KubeadmControlPlane default/a is upgrading ("ControlPlaneIsStable" preflight check failed)`
+		provisioning = `KubeadmControlPlane default/a is provisioning ("ControlPlaneIsStable" preflight check failed)`
+	)
 	g := NewWithT(t)
-	g.Expect(IsScaleUpBlocked(formatIn(g, file, "Scaling up from"))).To(BeFalse())
-	g.Expect(IsScaleUpBlocked(formatIn(g, file, "blocked because:"))).To(BeTrue())
-	g.Expect(HasFailedPreflightCheck(formatIn(g, "machineset/machineset_preflight.go", "pending version upgrade"))).To(BeTrue())
-	g.Expect(AwaitsNewControlPlane(formatIn(g, "machineset/machineset_preflight.go", `is provisioning \(`))).To(BeTrue())
-	g.Expect(AwaitsNewControlPlane(formatIn(g, "machineset/machineset_preflight.go", "pending version upgrade"))).To(BeFalse())
+	g.Expect(readScalingUp(progress)).To(BeZero())
+	g.Expect(readScalingUp("Scaling up would be blocked because " + template)).To(Equal(scalingUp{lacksTemplate: true, wouldBlock: true}))
+
+	for wording, start := range map[string]string{
+		"a MachineDeployment up to 1.14": progress + " is blocked because ",
+		"a MachineSet up to 1.14":        progress + " is blocked because:\n* ",
+		"1.15":                           progress + ":\n* Blocked because ",
+	} {
+		g.Expect(readScalingUp(start+template)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), wording)
+		g.Expect(readScalingUp(start+templates)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), wording)
+		g.Expect(readScalingUp(start+upgrading)).To(Equal(scalingUp{blocked: true, failedCheck: true}), wording)
+		g.Expect(readScalingUp(start+provisioning)).To(Equal(scalingUp{blocked: true, failedCheck: true, newControlPlane: true}), wording)
+	}
+}
+
+func TestScalingUpIsReadInTheWordingOfTheSource(t *testing.T) {
+	g := NewWithT(t)
+	for _, file := range []string{"machineset/machineset_controller_status.go", "machinedeployment/machinedeployment_status.go"} {
+		expectRead := func(want scalingUp, phrases ...string) {
+			t.Helper()
+			// A MachineDeployment's format gets the word "because" with its argument.
+			message := strings.ReplaceAll(formatIn(g, file, phrases...), "%s", "because of a cause")
+			g.Expect(readScalingUp(message)).To(Equal(want), "%s has the message %q", describeSource(g, file), message)
+		}
+		expectRead(scalingUp{}, "Scaling up from")
+		expectRead(scalingUp{blocked: true}, "is blocked", "Blocked because", "Blocked %s")
+		expectRead(scalingUp{wouldBlock: true}, "would be blocked")
+		expectRead(scalingUp{lacksTemplate: true}, " does not exist")
+		expectRead(scalingUp{lacksTemplate: true}, " do not exist")
+	}
+
+	const preflight = "machineset/machineset_preflight.go"
+	for phrase, want := range map[string]scalingUp{
+		"pending version upgrade": {failedCheck: true},
+		" is provisioning (":      {failedCheck: true, newControlPlane: true},
+	} {
+		message := formatIn(g, preflight, phrase)
+		g.Expect(readScalingUp(message)).To(Equal(want), `%s has the message %q, which must contain "preflight check failed"`, describeSource(g, preflight), message)
+	}
 }
 
 func TestHasOutdatedMachinesIgnoresAKubeletWithASuffix(t *testing.T) {
 	g := NewWithT(t)
 	const file = "machine/machine_controller_status.go"
 	count := fmt.Sprintf(formatIn(g, "machinedeployment/machinedeployment_status.go", "not up-to-date replicas"), 2)
-	suffix := "\n" + fmt.Sprintf(formatIn(g, file, "nodeInfo.kubeletVersion"), "v1.36.3+k0s", "v1.36.3")
-	inPlace := "\n" + formatIn(g, file, `\* In-place update in progress`)
+	suffix := "\n" + fmt.Sprintf(formatIn(g, file, "* Node.status.nodeInfo.kubeletVersion "), "v1.36.3+k0s", "v1.36.3")
+	inPlace := "\n" + formatIn(g, file, "* In-place update in progress")
 	const upgrade = "\n* Version v1.35.0, v1.36.3 required"
 	for causes, want := range map[string]bool{suffix: false, upgrade + suffix: true, inPlace + suffix: true, upgrade: true, "": true} {
 		md := &clusterv1.MachineDeployment{}

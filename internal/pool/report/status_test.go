@@ -79,6 +79,16 @@ func TestReadyCondition(t *testing.T) {
 			f.setReadyMachines(0)
 			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp", "Scaling up is blocked because: preflight check failed")
 		}, "False/ScalingBlocked: .*skip-preflight-checks", true},
+		{"a preflight check fails with Cluster API 1.15", func(f *fixture) {
+			f.setReadyMachines(0)
+			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp",
+				"Scaling up from 0 to 2 replicas:\n* Blocked because KubeadmControlPlane default/fleet is upgrading (\"ControlPlaneIsStable\" preflight check failed)")
+		}, "False/ScalingBlocked: .*is upgrading.*skip-preflight-checks", true},
+		{"a template is missing with Cluster API 1.15", func(f *fixture) {
+			f.setReadyMachines(0)
+			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp",
+				"Scaling up from 0 to 2 replicas:\n* Blocked because HostMachineTemplate does not exist")
+		}, "False/ScalingBlocked: .*HostMachineTemplate does not exist. Create the template", true},
 		{"Flux owns the replicas", func(f *fixture) {
 			setCondition(f.md, pool.ReplicasScheduledCondition, metav1.ConditionFalse, sizing.ReplicasPinnedReason, "kustomize-controller sets spec.replicas")
 		}, "False/ReplicasPinned: MachineDeployment office: kustomize-controller", true},
@@ -207,16 +217,20 @@ func TestStatusMissesOnlyTheNodesThatAUsersScaleDownHasLeft(t *testing.T) {
 }
 
 func TestStatusWarnsAboutANewControlPlaneOnlyAfterTheDeadline(t *testing.T) {
-	f := newFixture(t)
-	f.setReadyMachines(0)
-	setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp",
-		`Scaling up is blocked because: KubeadmControlPlane default/fleet is provisioning ("ControlPlaneIsStable" preflight check failed)`)
-	f.g.Expect(f.update()).To(And(MatchRegexp("^False/ScalingUp: .*is provisioning"), Not(ContainSubstring("skip-preflight-checks"))))
-	f.g.Expect(f.warnings).To(BeEmpty())
+	for version, blocked := range map[string]string{"1.14": " is blocked because:\n* ", "1.15": ":\n* Blocked because "} {
+		t.Run(version, func(t *testing.T) {
+			f := newFixture(t)
+			f.setReadyMachines(0)
+			setCondition(f.md, clusterv1.ScalingUpCondition, metav1.ConditionTrue, "ScalingUp",
+				"Scaling up from 0 to 2 replicas"+blocked+`KubeadmControlPlane default/fleet is provisioning ("ControlPlaneIsStable" preflight check failed)`)
+			f.g.Expect(f.update()).To(And(MatchRegexp("^False/ScalingUp: .*is provisioning"), Not(ContainSubstring("skip-preflight-checks"))))
+			f.g.Expect(f.warnings).To(BeEmpty())
 
-	f.now = f.now.Add(outcome.ProgressDeadline)
-	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*is provisioning"))
-	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+			f.now = f.now.Add(outcome.ProgressDeadline)
+			f.g.Expect(f.update()).To(MatchRegexp("^False/NodeMissing: .*is provisioning"))
+			f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.NodeMissingReason))
+		})
+	}
 }
 
 func TestStatusIgnoresABlockedDrainOfARollout(t *testing.T) {

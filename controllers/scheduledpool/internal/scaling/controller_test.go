@@ -23,6 +23,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
@@ -85,6 +86,25 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 	g.Expect(conditions.Get(f.MD, pool.ReplicasScheduledCondition)).To(And(
 		HaveField("Reason", sizing.ScaleFailedReason), HaveField("Message", MatchRegexp("Machine a: .*denied by a policy"))))
 	g.Expect(events.Events).To(Receive(ContainSubstring(sizing.ScaleFailedReason)))
+}
+
+func TestReconcileReportsABlockedScaleUpOfAPoolWithOnlyTheVariable(t *testing.T) {
+	g, f, events := NewWithT(t), NewFixture(5), record.NewFakeRecorder(10)
+	f.InTopology(AlwaysFive)
+	conditions.Set(f.MD, metav1.Condition{
+		Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ScalingUpReason,
+		Message: "Scaling up from 0 to 5 replicas:\n* Blocked because HostMachineTemplate does not exist",
+	})
+	r := Reconciler{Recorder: events, Clock: clock.RealClock{}, Client: NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).Build()}
+
+	for range 2 { // The first reconcile only stores the scheduled size.
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})).Error().NotTo(HaveOccurred())
+	}
+
+	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
+	g.Expect(conditions.Get(f.MD, pool.ReplicasScheduledCondition)).To(And(
+		HaveField("Reason", sizing.ScalingBlockedReason), HaveField("Message", ContainSubstring("HostMachineTemplate does not exist. Create the template"))))
+	g.Eventually(events.Events).Should(Receive(HavePrefix("Warning " + sizing.ScalingBlockedReason)))
 }
 
 func TestReconcileHonorsTheWatchFilterAndTheFeatureGate(t *testing.T) {
