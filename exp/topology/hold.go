@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -80,5 +81,16 @@ func (w *holdWarnings) emitOnce(recorder record.EventRecorder, p pool.Pool, mach
 	w.warned.Add(p.GetUID(), template)
 	recorder.Eventf(p.Object, corev1.EventTypeWarning, v1alpha1.PendingTaintMissingReason,
 		"The Node of Machine %s registered without the taint %s:NoSchedule, so waiting Pods can start on it before it has its nodeTaints and shutdownNotice. "+
-			"Add that taint to the bootstrap configuration of the pool (see docs/api/node-taints.md)", machine.Name, v1alpha1.PendingTaint)
+			"%s (see docs/api/node-taints.md)", machine.Name, v1alpha1.PendingTaint, remedyForPool(p))
+}
+
+// remedyForPool explains how the next Nodes of a pool get the pending taint.
+func remedyForPool(p pool.Pool) string {
+	spec := p.MachineSpec()
+	acceptsTaints := !p.IsMachinePool() && spec.Bootstrap.ConfigRef.Kind == "KubeadmConfigTemplate"
+	if acceptsTaints && !registration.IsInMachineTaints(spec.Taints) {
+		return "Add that taint with propagation OnInitialization to the pool's taints, which needs Cluster API's feature gate MachineTaintPropagation, " +
+			"or add it to the bootstrap configuration of the pool"
+	}
+	return "Add that taint to the bootstrap configuration of the pool"
 }

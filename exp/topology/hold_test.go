@@ -97,3 +97,17 @@ func TestReconcileWarnsAPoolOnceAboutNewNodesWithoutThePendingTaint(t *testing.T
 		})
 	}
 }
+
+func TestRemedyForPoolOffersClusterAPIsTaintsOnlyToAKubeadmDeploymentThatLacksThem(t *testing.T) {
+	g := NewWithT(t)
+	offersTaints := ContainSubstring("propagation OnInitialization")
+	md := &clusterv1.MachineDeployment{}
+	g.Expect(remedyForPool(pool.Of(md))).NotTo(offersTaints, "another bootstrap provider")
+
+	md.Spec.Template.Spec.Bootstrap.ConfigRef.Kind = "KubeadmConfigTemplate"
+	g.Expect(remedyForPool(pool.Of(md))).To(offersTaints)
+	g.Expect(remedyForPool(pool.Of(&clusterv1.MachinePool{Spec: clusterv1.MachinePoolSpec{Template: md.Spec.Template}}))).NotTo(offersTaints)
+
+	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
+	g.Expect(remedyForPool(pool.Of(md))).NotTo(offersTaints, "the kubelet's arguments have replaced Cluster API's startup taint")
+}

@@ -20,11 +20,13 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -100,7 +102,8 @@ func (d *Declaration) isReportedNode(node *corev1.Node) bool {
 // the startup taint.
 // It skips a Node that the status already refers to, which may have joined before holdUntilTainted was set.
 func (d *Declaration) checkRegistration(node *corev1.Node) {
-	d.NeverHeld = !taints.IsHeld(node) && !taints.WasApplied(node)
+	isHeld := taints.IsHeld(node) || d.willBeHeldByClusterAPI(node)
+	d.NeverHeld = !isHeld && !taints.WasApplied(node)
 	missedHold := d.HoldUntilTainted && d.NeverHeld
 	if !missedHold || d.isReportedNode(node) {
 		return
@@ -109,6 +112,12 @@ func (d *Declaration) checkRegistration(node *corev1.Node) {
 	d.setCondition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
 		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/api/node-taints.md)",
 		node.Name, v1alpha1.PendingTaint, d.remedyForMissedHold()))
+}
+
+// willBeHeldByClusterAPI reports whether Cluster API has yet to replace its own startup taint with the pending taint.
+func (d *Declaration) willBeHeldByClusterAPI(node *corev1.Node) bool {
+	isUninitialized := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&clusterv1.NodeUninitializedTaint) })
+	return isUninitialized && registration.IsInMachineTaints(d.Machine.Spec.Taints)
 }
 
 // remedyForMissedHold explains how the next Node gets the holdUntilTainted startup taint.

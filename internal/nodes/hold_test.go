@@ -259,3 +259,25 @@ func TestKeepInGracePeriod(t *testing.T) {
 		})
 	}
 }
+
+func TestKeepCountsANodeAsHeldIfClusterAPIWillReplaceItsStartupTaintWithThePendingTaint(t *testing.T) {
+	uninitialized := []corev1.Taint{clusterv1.NodeUninitializedTaint}
+	pending := []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
+	for name, row := range map[string]struct {
+		ofNode    []corev1.Taint
+		ofMachine []clusterv1.MachineTaint
+		neverHeld bool
+	}{
+		"both taints":                        {uninitialized, pending, false},
+		"only Cluster API's taint":           {uninitialized, nil, true},
+		"the Node registers without a taint": {nil, pending, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			d, node := newDeclaration(), readyNode("a", "host://1")
+			node.Spec.Taints = row.ofNode
+			d.Machine.Spec.Taints = row.ofMachine
+			keep(t, d, node)
+			NewWithT(t).Expect(d.NeverHeld).To(Equal(row.neverHeld))
+		})
+	}
+}

@@ -84,8 +84,9 @@ func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, clu
 	switch {
 	case !sm.Spec.TemplatesFrom.LabelsAndTaints:
 		copyable = nil
+		lasting := slices.DeleteFunc(ofTemplate.NodeTaints(), func(t v1alpha1.NodeTaint) bool { return t.Key == v1alpha1.PendingTaint })
 		warn("The Node does not get these labels and taints of MachineDeployment %s unless you set spec.templatesFrom.labelsAndTaints: %s.",
-			slices.Concat(labels, taintsExcept(slices.Concat(ofTemplate.NodeTaints(), ofPool.List), sm.Spec.NodeTaints, inherited)))
+			slices.Concat(labels, taintsExcept(slices.Concat(lasting, ofPool.List), sm.Spec.NodeTaints, inherited)))
 	case len(ofPool.Invalid) > 0:
 		warn("No taints are applied until you fix those of MachineDeployment %s: %s.", []string{ofPool.Invalid.ToAggregate().Error()})
 	case machine != nil && templates.RecordedOn(machine).Pool == "":

@@ -42,6 +42,7 @@ func TestCompareGivesEachLabelAndTaintTheRemedyThatWorksForIt(t *testing.T) {
 	md.Spec.Template.Spec.Taints = []clusterv1.MachineTaint{
 		{Key: "driver", Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationOnInitialization},
 		{Key: "own", Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways},
+		{Key: v1alpha1.PendingTaint, Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationOnInitialization},
 	}
 	sm := &v1alpha1.ScheduledMachine{Spec: v1alpha1.ScheduledMachineSpec{
 		TemplatesFrom:   &v1alpha1.PoolReference{MachineDeployment: "gpu"},
@@ -56,7 +57,7 @@ func TestCompareGivesEachLabelAndTaintTheRemedyThatWorksForIt(t *testing.T) {
 
 	sm.Spec.TemplatesFrom.LabelsAndTaints = true
 	copied, warnings = Compare(sm, md, cluster, nil)
-	g.Expect(copied).To(HaveSuffix(": node-role.kubernetes.io/ml=, driver:NoSchedule."))
+	g.Expect(copied).To(HaveSuffix(": node-role.kubernetes.io/ml=, driver:NoSchedule, " + v1alpha1.PendingTaint + ":NoSchedule."))
 	g.Expect(warnings).To(HaveExactElements(selected))
 
 	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{

@@ -43,7 +43,16 @@ func IsMissing(spec v1alpha1.ScheduledMachineSpec, taints []v1alpha1.NodeTaint) 
 // IsMissingForCopied is like [IsMissing], for the taints that Cluster API copies from the Machine. With kubeadm, they
 // need no hold, because the Node registers with Cluster API's own startup taint.
 func IsMissingForCopied(spec v1alpha1.ScheduledMachineSpec, taints []v1alpha1.NodeTaint) bool {
-	return IsMissing(spec, taints) && bootstrapObject(spec).GetKind() != "KubeadmConfig"
+	return IsMissing(spec, taints) && !usesKubeadm(spec)
+}
+
+// IsCopied reports whether the taints that Cluster API copies from the Machine hold the Node without holdUntilTainted.
+func IsCopied(spec v1alpha1.ScheduledMachineSpec, taints []clusterv1.MachineTaint) bool {
+	return registration.IsInMachineTaints(taints) && usesKubeadm(spec)
+}
+
+func usesKubeadm(spec v1alpha1.ScheduledMachineSpec) bool {
+	return bootstrapObject(spec).GetKind() == "KubeadmConfig"
 }
 
 // Describe returns the sentence for a spec that sets holdUntilTainted. It does not know the content of a template.

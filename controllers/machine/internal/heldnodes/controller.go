@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -54,7 +55,7 @@ const controllerName = "heldnodes"
 // readTimeout limits the wait for the Node cache of a workload cluster.
 const readTimeout = 5 * time.Second
 
-// Reconciler checks the cached Nodes of each Cluster that uses holdUntilTainted, or is connected anyway, every five minutes.
+// Reconciler checks the cached Nodes of each Cluster that uses the pending taint, or is connected anyway, every five minutes.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client   client.Reader
@@ -103,13 +104,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 }
 
 // readOwners returns the ScheduledMachine or Machine that reports on each providerID, and whether any of them uses
-// holdUntilTainted. The objects are shared with the cache.
+// the pending taint. The objects are shared with the cache.
 func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster, machines []clusterv1.Machine) (owners map[string]status.Object, usesHold bool, err error) {
 	owners = map[string]status.Object{}
 	for i := range machines {
 		machine := &machines[i]
 		owners[machine.Spec.ProviderID] = machine
 		usesHold = usesHold || conditions.GetReason(machine, v1alpha1.NodeTaintedCondition) == v1alpha1.NoNodeYetReason // Its template may have the taint.
+		usesHold = usesHold || registration.IsInMachineTaints(machine.Spec.Taints)
 		if pool, found := variables.PoolOf(machine); found {
 			usesHold = usesHold || variables.HoldsUntilTainted(cluster, pool)
 		} else if nodes.OfScheduledMachine(machine) {
@@ -185,10 +187,11 @@ func (r *Reconciler) remedy(cluster *clusterv1.Cluster, node *corev1.Node, owner
 	case owner != nil && pause.Freezes(cluster, owner):
 		return "the Cluster, the ScheduledMachine or the Machine is paused. End the pause, or remove the taint with kubectl taint"
 	case ignoresVariables && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
-		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false"
+		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false and remove the taint from the pool's taints"
 	case owner != nil && conditions.IsTrue(owner, v1alpha1.NodeHeldCondition) && index.Ours(owner, r.WatchFilterValue):
 		return ""
 	default:
-		return "no ScheduledMachine, ScheduledPool or ClusterClass variable that this manager watches covers the Node. Remove the taint from the Node and from its bootstrap configuration"
+		return "no ScheduledMachine, ScheduledPool or ClusterClass variable that this manager watches covers the Node. " +
+			"Remove the taint from the Node, and from its pool's taints or its bootstrap configuration"
 	}
 }

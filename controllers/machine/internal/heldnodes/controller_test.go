@@ -62,9 +62,13 @@ func TestReconcileWarnsAboutHeldNodesThatNoConditionReports(t *testing.T) {
 		"NodeHeld reports the Node":      {func(*objects) {}, ""},
 		"the Node has no providerID":     {func(o *objects) { o.node.Spec.ProviderID = "" }, "node: the Node has no providerID"},
 		"the Node has just registered":   {func(o *objects) { o.node.Spec.ProviderID, o.node.CreationTimestamp = "", metav1.Now() }, ""},
-		"the Node has no Machine":        {func(o *objects) { o.node.Spec.ProviderID = "host://b" }, "from its bootstrap configuration"},
+		"the Node has no Machine":        {func(o *objects) { o.node.Spec.ProviderID = "host://b" }, "or its bootstrap configuration"},
 		"the ScheduledMachine is paused": {func(o *objects) { o.sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }, "End the pause"},
 		"the Machine is paused":          {func(o *objects) { o.machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""} }, "End the pause"},
+		"the taints of an ordinary pool hold the Node": {func(o *objects) {
+			o.machine.OwnerReferences = nil
+			o.machine.Spec.Taints = []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
+		}, "from its pool's taints"},
 		"a pool uses the hold without TopologyTaints": {func(o *objects) {
 			o.machine.Labels[clusterv1.ClusterTopologyOwnedLabel], o.machine.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel] = "", "pool"
 			o.cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{Name: variables.HoldUntilTainted, Value: apiextensionsv1.JSON{Raw: []byte("true")}}}
@@ -104,7 +108,7 @@ func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnect
 
 	cached[o.node.Name] = &o.node
 	g.Expect(r.Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred())
-	g.Expect(events.Events).To(Receive(HaveSuffix("Remove the taint from the Node and from its bootstrap configuration")))
+	g.Expect(events.Events).To(Receive(HaveSuffix("Remove the taint from the Node, and from its pool's taints or its bootstrap configuration")))
 }
 
 type cachedNodes map[string]*corev1.Node

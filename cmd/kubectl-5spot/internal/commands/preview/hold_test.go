@@ -23,21 +23,26 @@ import (
 	. "github.com/onsi/gomega"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
 func TestPreviewAdvisesTheHoldOnceIfPodsCanArriveBeforeANoScheduleTaint(t *testing.T) {
 	for name, row := range map[string]struct {
-		bootstrap, effect, copies, holds string
-		want                             int
+		bootstrap, ofPool, effect, copies, holds string
+		want                                     int
 	}{
-		"NoSchedule":                   {"KubeadmConfigTemplate", "NoSchedule", "false", "false", 1},
-		"PreferNoSchedule":             {"RKE2ConfigTemplate", "PreferNoSchedule", "false", "false", 0},
-		"held":                         {"RKE2ConfigTemplate", "NoSchedule", "true", "true", 0},
-		"the pool's taint":             {"RKE2ConfigTemplate", "PreferNoSchedule", "true", "false", 1},
-		"the pool's taint and kubeadm": {"KubeadmConfigTemplate", "PreferNoSchedule", "true", "false", 0},
-		"both taints":                  {"RKE2ConfigTemplate", "NoSchedule", "true", "false", 1},
+		"NoSchedule":                   {"KubeadmConfigTemplate", "gpu", "NoSchedule", "false", "false", 1},
+		"PreferNoSchedule":             {"RKE2ConfigTemplate", "gpu", "PreferNoSchedule", "false", "false", 0},
+		"held":                         {"RKE2ConfigTemplate", "gpu", "NoSchedule", "true", "true", 0},
+		"the pool's taint":             {"RKE2ConfigTemplate", "gpu", "PreferNoSchedule", "true", "false", 1},
+		"the pool's taint and kubeadm": {"KubeadmConfigTemplate", "gpu", "PreferNoSchedule", "true", "false", 0},
+		"both taints":                  {"RKE2ConfigTemplate", "gpu", "NoSchedule", "true", "false", 1},
+
+		"the pool's pending taint":             {"RKE2ConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "true", "false", 1},
+		"the pool's pending taint and kubeadm": {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "true", "false", 0},
+		"a pending taint that is not copied":   {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "false", "false", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := &fleetfixture.Fleet{}
@@ -45,7 +50,7 @@ func TestPreviewAdvisesTheHoldOnceIfPodsCanArriveBeforeANoScheduleTaint(t *testi
 			f.Deployment("ci", "gpu", 0).Spec.Template.Spec = clusterv1.MachineSpec{
 				Bootstrap:         clusterv1.Bootstrap{ConfigRef: clusterv1.ContractVersionedObjectReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: row.bootstrap, Name: "join"}},
 				InfrastructureRef: clusterv1.ContractVersionedObjectReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "AWSMachineTemplate", Name: "large"},
-				Taints:            []clusterv1.MachineTaint{{Key: "gpu", Effect: "NoSchedule"}},
+				Taints:            []clusterv1.MachineTaint{{Key: row.ofPool, Effect: "NoSchedule"}},
 			}
 			plugintest.LogInToFleet(t, f)
 			manifest := strings.NewReplacer("NoSchedule", row.effect, "gpu}", "gpu, labelsAndTaints: "+row.copies+"}", "true", row.holds).Replace(followerManifest)

@@ -41,7 +41,9 @@ type fromPool struct {
 	copiedText string
 	// lacksHold is true if Pods can reach a new Node before these taints.
 	lacksHold bool
-	notes     []string
+	// copiesHold is true if these taints hold the Node until it has its declared taints too.
+	copiesHold bool
+	notes      []string
 }
 
 // readPool returns the values that the pool supplies, and the warnings about that pool. The Cluster and the
@@ -73,6 +75,7 @@ func (r *previewRun) readPool(ctx context.Context, sm *v1alpha1.ScheduledMachine
 	copied, lacking := followed.Compare(sm, md, cluster, machine)
 	p.copiedText = copied
 	p.lacksHold = hold.IsMissingForCopied(p.Fill(sm.Spec), p.Copied.NodeTaints())
+	p.copiesHold = hold.IsCopied(p.Fill(sm.Spec), p.Copied.Taints)
 	p.notes = append(p.notes, lacking...)
 	return p, nil
 }
@@ -136,7 +139,10 @@ func (p fromPool) addTo(result *preview.Preview) {
 	}
 
 	advice := explain.Taint{Text: hold.Advice}
-	if p.lacksHold && !slices.Contains(result.Taints, advice) {
+	switch {
+	case p.copiesHold:
+		result.Taints = slices.DeleteFunc(result.Taints, func(t explain.Taint) bool { return t == advice })
+	case p.lacksHold && !slices.Contains(result.Taints, advice):
 		result.Taints = append(result.Taints, advice)
 	}
 }

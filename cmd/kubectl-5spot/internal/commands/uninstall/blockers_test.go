@@ -59,6 +59,7 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 	application := func(policy string) client.Object {
 		return newObject("argoproj.io/v1alpha1", "Application", `metadata: {namespace: argocd, name: apps}, spec: {syncPolicy: `+policy+`}`)
 	}
+	const pendingInTaints = `{taints: [{key: ` + v1alpha1.PendingTaint + `, effect: NoSchedule, propagation: OnInitialization}]}`
 	sm, machine := runningMachine(reachable, "desk")
 	starting := with(machine.DeepCopy(), func(m *clusterv1.Machine) { m.Status = clusterv1.MachineStatus{} })
 	held := parse(&bootstrapv1.KubeadmConfig{ObjectMeta: named("desk")}, `{metadata: {ownerReferences: [{kind: Machine, name: desk}]}, spec: `+registration+`}`, v1alpha1.PendingTaint)
@@ -88,11 +89,17 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 		"the pending taint in a template": {objects: objects{template(v1alpha1.PendingTaint)}, want: "KubeadmConfigTemplate default/workers has the taint .*5spot-pending"},
 		"the taint of a gate in a template": {objects: objects{template("example.com/cni-not-ready"), runningGate("")},
 			want: "KubeadmConfigTemplate default/workers has the taint example.com/cni-not-ready of NodeGate default/cni"},
-		"a similar taint in a template":       {objects: objects{template("example.com/cni-not-ready-yet"), runningGate("")}},
-		"a held Machine that is kept":         {objects: objects{sm, starting, held}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
-		"a held Machine that is deleted":      {objects: objects{sm, starting, held}},
-		"a held Machine that has joined":      {objects: objects{sm, machine, held}, options: Options{KeepMachines: true}},
-		"a held Node that is kept":            {objects: objects{sm, machine, held, heldNode}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
+		"a similar taint in a template":  {objects: objects{template("example.com/cni-not-ready-yet"), runningGate("")}},
+		"a held Machine that is kept":    {objects: objects{sm, starting, held}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
+		"a held Machine that is deleted": {objects: objects{sm, starting, held}},
+		"a held Machine that has joined": {objects: objects{sm, machine, held}, options: Options{KeepMachines: true}},
+		"a held Node that is kept":       {objects: objects{sm, machine, held, heldNode}, options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
+		"the pending taint in the taints of a pool": {objects: objects{parse(deployment("a", 0), `{spec: {template: {spec: `+pendingInTaints+`}}}`)},
+			want: "MachineDeployment default/a has the taint .*5spot-pending.*: remove the taint. If it is in a bootstrap configuration, wait"},
+		"a kept Machine that starts with the taints of a pool": {objects: objects{sm, parse(starting.DeepCopy(), `{spec: `+pendingInTaints+`}`)},
+			options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
+		"a kept Machine that has joined with the taints of a pool": {objects: objects{sm, parse(machine.DeepCopy(), `{spec: `+pendingInTaints+`}`)},
+			options: Options{KeepMachines: true}},
 		"a readiness gate":                    {objects: objects{with(deployment("a", 0), environment.ReadyOnceUngated)}, want: "MachineDeployment default/a depends on the condition NodeGated"},
 		"a health check":                      {objects: objects{parse(&clusterv1.MachineHealthCheck{ObjectMeta: named("a")}, `{spec: {checks: {unhealthyMachineConditions: [{type: NodeTainted}]}}}`)}, want: "MachineHealthCheck default/a depends"},
 		"the runtime extension":               {objects: objects{class(`{patches: [{external: {discoverVariablesExtension: discover-variables.5spot}}]}`)}, want: "uses the runtime extension"},

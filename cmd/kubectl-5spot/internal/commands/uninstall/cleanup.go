@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -156,7 +155,7 @@ func (p *pass) unschedulePools(ctx context.Context) error {
 // unmarkObjects leaves the Machines of a Cluster that is given up alone. If the manager can reach that Cluster, their
 // conditions tell it which Nodes to clean.
 func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.ObjectKey]) error {
-	for _, machine := range sortedByKey(slices.Collect(maps.Values(p.machines))) {
+	for _, machine := range p.sortedMachines() {
 		if givenUp.Has(clusterOf(machine)) {
 			continue
 		}

@@ -51,7 +51,7 @@ func taintPattern(key string) *regexp.Regexp {
 func (f *fleet) settings() []setting {
 	all := []setting{
 		{taintPattern(v1alpha1.PendingTaint), "has the taint " + v1alpha1.PendingTaint + ", so new Nodes would stay unschedulable: " +
-			"remove the taint, and wait for the rollout, which replaces the Machines"},
+			"remove the taint. If it is in a bootstrap configuration, wait for the rollout, which replaces the Machines"},
 		{ownExtension,
 			"uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
 				"remove that patch, and in the same edit define the variables that its Clusters still set"},
@@ -81,6 +81,7 @@ func (p *plan) findSettings() (blockers []string) {
 	for _, pool := range p.pools {
 		candidates = append(candidates, pool.Object)
 	}
+	candidates = append(candidates, asObjects(p.sortedMachines())...)
 
 	settings := p.settings()
 	for _, o := range candidates {
@@ -92,12 +93,15 @@ func (p *plan) findSettings() (blockers []string) {
 			if !slices.ContainsFunc(values, s.value.MatchString) {
 				continue
 			}
+
+			blocker := describe(o) + " " + s.problem
 			machine := p.machineOwning(o)
 			if machine != nil {
-				blockers = append(blockers, describe(machine)+" is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint, or delete the Machine")
-				break
+				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint, or delete the Machine"
 			}
-			blockers = append(blockers, describe(o)+" "+s.problem)
+			if !slices.Contains(blockers, blocker) {
+				blockers = append(blockers, blocker)
+			}
 		}
 	}
 	return blockers
@@ -129,8 +133,13 @@ func (p *plan) hasHeldNode(machine *clusterv1.Machine) bool {
 	})
 }
 
-// machineOwning returns the Machine of a bootstrap or infrastructure object, or nil.
+// machineOwning returns the Machine of a bootstrap or infrastructure object, or nil. For a Machine, it returns that Machine.
 func (f *fleet) machineOwning(o client.Object) *clusterv1.Machine {
+	machine, isMachine := o.(*clusterv1.Machine)
+	if isMachine {
+		return machine
+	}
+
 	for _, owner := range o.GetOwnerReferences() {
 		if owner.Kind == "Machine" {
 			return f.machines[client.ObjectKey{Namespace: o.GetNamespace(), Name: owner.Name}]
@@ -139,11 +148,15 @@ func (f *fleet) machineOwning(o client.Object) *clusterv1.Machine {
 	return nil
 }
 
+// specOf returns the part of an object's spec that can configure a new Node or Machine.
 func specOf(o client.Object) any {
 	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(o) // The object was decoded from JSON.
-	_, isClass := o.(*clusterv1.ClusterClass)
-	if isClass {
+	switch o.(type) {
+	case *clusterv1.ClusterClass:
 		unstructured.RemoveNestedField(content, "spec", "variables") // Their descriptions name taints.
+	case *clusterv1.Machine:
+		ofMachine, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "taints")
+		return ofMachine
 	}
 	return content["spec"]
 }

@@ -142,6 +142,10 @@ func (f *fleet) sortedClusters() []*clusterv1.Cluster {
 	return sortedByKey(slices.Collect(maps.Values(f.clusters)))
 }
 
+func (f *fleet) sortedMachines() []*clusterv1.Machine {
+	return sortedByKey(slices.Collect(maps.Values(f.machines)))
+}
+
 // findClusters returns the keys of the Clusters that the user has named. A name without a namespace must be unique.
 func (f *fleet) findClusters(names []string) (sets.Set[client.ObjectKey], error) {
 	keys := sets.New[client.ObjectKey]()
