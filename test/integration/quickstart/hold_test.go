@@ -24,6 +24,7 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -33,6 +34,7 @@ import (
 )
 
 const (
+	poolLabel = "node.cluster.x-k8s.io/pool"
 	poolTaint = "nvidia.com/gpu"
 	hostTaint = "example.com/nights-only"
 )
@@ -52,16 +54,19 @@ func reservedHost(name string) *v1alpha1.ScheduledMachine {
 	return sm
 }
 
-// createPendingPod creates a Pod of the pool gpu that can run only on one host, and waits until it is unschedulable.
-func createPendingPod(host, suffix string, toleratedKeys ...string) {
+// createPendingPod creates a Pod that lasts until the spec ends, and waits until it is unschedulable.
+func createPendingPod(name string, nodeSelector map[string]string, toleratedKeys ...string) {
 	GinkgoHelper()
-	pod := expectations.NewPod(host+"-"+suffix, "")
-	pod.Spec.NodeSelector = map[string]string{corev1.LabelHostname: host, "node.cluster.x-k8s.io/pool": "gpu"}
+	pod := expectations.NewPod(name, "")
+	pod.Spec.NodeSelector = nodeSelector
 	for _, key := range toleratedKeys {
 		pod.Spec.Tolerations = append(pod.Spec.Tolerations, corev1.Toleration{Key: key, Operator: corev1.TolerationOpExists})
 	}
 
 	expectations.Create(ctx, workload.Client, pod)
+	DeferCleanup(func() error {
+		return client.IgnoreNotFound(workload.Client.Delete(ctx, pod, client.GracePeriodSeconds(0)))
+	})
 	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(
 		HaveField("Status.Conditions", ContainElement(HaveField("Reason", corev1.PodReasonUnschedulable))))
 }
@@ -84,10 +89,11 @@ var _ = It("Ten hosts with the README's manifest and a NoSchedule taint get only
 	for i := range 10 {
 		name := fmt.Sprintf("reserved-%d", i)
 		hosts = append(hosts, reservedHost(name))
-		createPendingPod(name, "tolerates-nothing")
-		createPendingPod(name, "tolerates-pool", poolTaint)
-		createPendingPod(name, "tolerates-host", hostTaint)
-		createPendingPod(name, "tolerates-both", poolTaint, hostTaint)
+		onlyThisHost := map[string]string{corev1.LabelHostname: name, poolLabel: "gpu"}
+		createPendingPod(name+"-tolerates-nothing", onlyThisHost)
+		createPendingPod(name+"-tolerates-pool", onlyThisHost, poolTaint)
+		createPendingPod(name+"-tolerates-host", onlyThisHost, hostTaint)
+		createPendingPod(name+"-tolerates-both", onlyThisHost, poolTaint, hostTaint)
 	}
 
 	// This cleanup waits for the deletions, so that the other specs do not see these hosts.
