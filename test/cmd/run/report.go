@@ -29,6 +29,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/rerun"
 )
 
 // event is a line of go test -json output. See `go doc test2json`.
@@ -41,8 +43,8 @@ type event struct {
 type progress struct {
 	out     io.Writer
 	started time.Time
-	// command is the start of a command that reruns a test.
-	command string
+	// tags holds the build tags, separated by commas.
+	tags string
 	// running holds the output of the running packages, by package and test.
 	running map[string]map[string][]string
 	// done holds the last event of each finished package.
@@ -56,7 +58,7 @@ type progress struct {
 // report prints a line for each finished package, and a status line if nothing was printed since the last tick. If
 // tests failed, it returns an error that summarizes them. args are the arguments of go test.
 func report(events io.Reader, out io.Writer, args []string, tick <-chan time.Time) error {
-	p := &progress{out: out, started: time.Now(), command: rerunCommand(args), running: map[string]map[string][]string{}}
+	p := &progress{out: out, started: time.Now(), tags: buildTags(args), running: map[string]map[string][]string{}}
 	lines := make(chan []byte)
 	go func() {
 		defer close(lines)
@@ -91,17 +93,17 @@ func report(events io.Reader, out io.Writer, args []string, tick <-chan time.Tim
 	}
 }
 
-// rerunCommand returns a go test command with the build tags of args. As in go test, the last -tags flag applies.
-func rerunCommand(args []string) string {
+// buildTags returns the build tags in the arguments of go test. As in go test, the last -tags flag applies.
+func buildTags(args []string) string {
 	for i, arg := range slices.Backward(args) {
-		if strings.HasPrefix(arg, "-tags=") {
-			return "go test " + arg
+		if tags, isFlag := strings.CutPrefix(arg, "-tags="); isFlag {
+			return tags
 		}
 		if i > 0 && args[i-1] == "-tags" {
-			return "go test -tags=" + arg
+			return arg
 		}
 	}
-	return "go test"
+	return ""
 }
 
 func (p *progress) printf(format string, args ...any) {
@@ -178,11 +180,8 @@ func (p *progress) finish(e event) {
 		}
 		p.printf("%s", strings.Join(outputs[test], ""))
 		summary := excerpt(strings.Join(outputs[test], ""))
-		if !strings.Contains(summary, "Rerun: ") { // Ginkgo suites print their own command for each spec.
-			summary += "\nRerun: " + p.command + " " + e.Package
-			if test != "" {
-				summary += " -run '^" + strings.ReplaceAll(test, "/", "$/^") + "$'"
-			}
+		if !strings.Contains(summary, rerun.Prefix) { // Ginkgo suites print their own command for each spec.
+			summary += "\n" + rerun.Test(p.tags, e.Package, test)
 		}
 		p.failed = append(p.failed, summary)
 	}
@@ -192,7 +191,7 @@ func (p *progress) finish(e event) {
 var messageStart = regexp.MustCompile(`^\s*\w+\.go:\d+: |^panic: `)
 
 // excerpt returns the end of a test's output for the failure summary. It always keeps the start of the last
-// message, which has the location and the actual value.
+// message, which has the location and the actual value. It also keeps each command that reruns a spec.
 func excerpt(output string) string {
 	const first, last = 8, 30
 	lines := strings.Split(strings.TrimSpace(output), "\n")
@@ -202,10 +201,18 @@ func excerpt(output string) string {
 			from = i
 		}
 	}
-	if from+first < to {
-		lines = slices.Replace(lines, from+first, to, "        …")
+
+	var kept []string
+	for i, line := range lines {
+		isStartOfMessage := from <= i && i < from+first
+		switch {
+		case isStartOfMessage || i >= to || strings.Contains(line, rerun.Prefix):
+			kept = append(kept, line)
+		case i == from+first:
+			kept = append(kept, "        …")
+		}
 	}
-	return strings.Join(lines[min(from, to):], "\n")
+	return strings.Join(kept, "\n")
 }
 
 // printSlowest lists the five packages that took longest.

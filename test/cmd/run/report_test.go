@@ -25,6 +25,7 @@ import (
 )
 
 func TestReportListsFailuresWithRerunCommands(t *testing.T) {
+	t.Setenv("TEST_TARGET", "")
 	g := NewWithT(t)
 	var out strings.Builder
 	err := report(strings.NewReader(`{"Action":"start","Package":"m/good"}
@@ -39,13 +40,13 @@ func TestReportListsFailuresWithRerunCommands(t *testing.T) {
 {"Action":"fail","Package":"m/bad","Elapsed":1}
 `), &out, []string{"-tags=integration,extended", "-p", "4"}, nil)
 	g.Expect(out.String()).To(HavePrefix("ok  \tm/good\t0.1s\nFAIL\tm/bad\t1.000s\n"))
-	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test -tags=integration,extended m/bad -run '^TestA$/^one_of_two$'")))
+	g.Expect(err).To(MatchError(HaveSuffix("a_test.go:7: expected 1, was 2\nRerun: go test -tags=integration,extended m/bad -run '^TestA\\z/^one_of_two\\z'")))
 }
 
-func TestRerunCommandKeepsTheLastTags(t *testing.T) {
+func TestBuildTagsReturnsTheLastTags(t *testing.T) {
 	g := NewWithT(t)
-	g.Expect(rerunCommand([]string{"./..."})).To(Equal("go test"))
-	g.Expect(rerunCommand([]string{"-tags=integration", "-tags", "e2e", "./..."})).To(Equal("go test -tags=e2e"))
+	g.Expect(buildTags([]string{"./..."})).To(BeEmpty())
+	g.Expect(buildTags([]string{"-tags=integration", "-tags", "e2e", "./..."})).To(Equal("e2e"))
 }
 
 func TestReportCountsTheTestsAndSpecsThatRan(t *testing.T) {
@@ -83,10 +84,12 @@ func TestReportListsTheFiveSlowestPackages(t *testing.T) {
 	g.Expect(out.String()).To(HaveSuffix("slowest packages:\n    6 s  m/p6\n    5 s  m/p5\n    4 s  m/p4\n    3 s  m/p3\n    2 s  m/p2\n"))
 }
 
-func TestDebuggingHintsNameTheLogsAndTheCompilerFlags(t *testing.T) {
+func TestExcerptKeepsTheCommandOfEachFailedSpec(t *testing.T) {
+	output := "    run.go:7: \n" + strings.Repeat(strings.Repeat("field\n", 50)+"Rerun: make test\n", 3)
+	NewWithT(t).Expect(strings.Count(excerpt(output), "Rerun: make test")).To(Equal(3))
+}
+
+func TestDescribeLogsNamesTheirDirectory(t *testing.T) {
 	t.Setenv("ARTIFACTS", "/logs")
-	t.Setenv("CGO_ENABLED", "0")
-	t.Setenv("GOFLAGS", "-trimpath")
-	NewWithT(t).Expect(debuggingHints()).To(And(
-		ContainSubstring("logs are in /logs\n"), HaveSuffix(`export CGO_ENABLED=0 GOFLAGS="-trimpath -vet=off"`)))
+	NewWithT(t).Expect(describeLogs()).To(HaveSuffix("logs are in /logs"))
 }

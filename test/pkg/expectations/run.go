@@ -25,9 +25,7 @@ package expectations
 
 import (
 	"context"
-	"fmt"
 	"os"
-	"regexp"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -40,6 +38,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/rerun"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -93,7 +92,7 @@ func Run(t *testing.T, name string, labels ...Labels) {
 	ReportAfterSuite("summarizes failures", func(report Report) {
 		for _, spec := range report.SpecReports {
 			if spec.Failed() {
-				failed = append(failed, failureSummary(report.SuitePath, spec))
+				failed = append(failed, failureSummary(report, spec))
 			}
 		}
 	})
@@ -104,13 +103,14 @@ func Run(t *testing.T, name string, labels ...Labels) {
 }
 
 // failureSummary returns a spec's failure message and location, and a command that reruns the spec.
-func failureSummary(dir string, spec SpecReport) string {
-	text := fmt.Sprintf("%s\n%s\n%s\n", spec.FullText(), spec.FailureMessage(), spec.FailureLocation())
-	command := "go test -tags=" + buildTags() + " ./" + dir[strings.LastIndex(dir, "/test/")+1:]
-	if spec.LeafNodeText != "" {
-		command += fmt.Sprintf(" -ginkgo.focus='%s'", strings.ReplaceAll(regexp.QuoteMeta(spec.LeafNodeText), "'", "."))
+func failureSummary(suite Report, spec SpecReport) string {
+	dir := "./" + suite.SuitePath[strings.LastIndex(suite.SuitePath, "/test/")+1:]
+	lines := []string{spec.FullText(), spec.FailureMessage(), spec.FailureLocation().String(), rerun.Spec(buildTags(), dir, suite.SuiteDescription, spec.FullText())}
+	if spec.IsInOrderedContainer {
+		lines = append(lines, "If the spec needs the earlier specs of its ordered container, run these too:",
+			rerun.Container(buildTags(), dir, suite.SuiteDescription, spec.ContainerHierarchyTexts[0]))
 	}
-	return text + "Rerun: " + command
+	return strings.Join(lines, "\n")
 }
 
 // buildTags returns the tags that this test binary was built with, separated by commas.
