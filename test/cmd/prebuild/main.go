@@ -105,6 +105,12 @@ func buildNeighbors(ctx context.Context) error {
 // buildForNodes builds the programs that run on real nodes. Suites assemble this tree's images themselves, from the
 // packages that this function leaves in Go's build cache.
 func buildForNodes(ctx context.Context) error {
+	bin, err := binaries.Ensure(ctx, os.Stderr)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(os.Stderr, "real nodes use", bin.Versions())
+
 	if _, err := binaries.EnsureRuntimes(ctx, os.Stderr); err != nil {
 		return err
 	}
