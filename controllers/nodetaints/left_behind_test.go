@@ -168,3 +168,21 @@ func TestReconcileEmitsAnEventWhenItDeletesTheNodeOfThePreviousMachine(t *testin
 	g.Expect(s.reconcile()).To(BeEmpty())
 	g.Expect(recorder.Events).To(Receive(HavePrefix("Normal NodeDeleted Deleted Node pc,")))
 }
+
+func TestStatusWriteFromAStaleCacheKeepsTheNameOfTheLastNode(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	stale := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{Name: "worker"}}
+	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(stale).WithStatusSubresource(stale).Build()
+	stored := stale.DeepCopy()
+	stored.Status.LastNodeName = "host-1"
+	g.Expect(c.Status().Update(t.Context(), stored)).To(Succeed())
+
+	updated := stale.DeepCopy()
+	updated.Status.NodeWork = &v1alpha1.NodeWork{}
+	r := &Reconciler{Client: c, Nodes: &nodes.Keeper{APIReader: c, Recorder: &record.FakeRecorder{}}}
+	g.Expect(r.writeStatus(t.Context(), stale, updated)).To(Succeed())
+
+	g.Expect(updated.Status.NodeWork).NotTo(BeNil())
+	g.Expect(updated.Status.LastNodeName).To(Equal("host-1"))
+}

@@ -29,6 +29,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -58,6 +59,9 @@ type OwnedFields[T Object] struct {
 	Conditions []string
 	// Copy copies the status fields that the controller owns. It may be nil.
 	Copy func(from, to T)
+	// Preserve runs after Copy if the object has changed since it was read. It restores the fields that only the stored
+	// status remembers, because no later reconcile could compute them again. It may be nil.
+	Preserve func(read, stored, merged T)
 	// Events emits the Events for a status change, after the change was written. It may be nil.
 	Events func(before, updated T, emit EmitFunc)
 }
@@ -91,6 +95,9 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 	for attempt := 1; ; attempt++ {
 		next := before.DeepCopyObject().(T)
 		owned.mergeInto(read, updated, next)
+		if attempt > 1 && owned.Preserve != nil {
+			owned.Preserve(read, before, next)
+		}
 		Publish(next, time.Now())
 		if !Differs(before, next) {
 			return nil
@@ -143,6 +150,15 @@ func (owned OwnedFields[T]) mergeInto(read, from, to T) {
 			conditions.Set(to, *c)
 		}
 	}
+}
+
+// Merged returns the value of a remembered field for [OwnedFields.Preserve]. As with conditions, a write replaces the
+// stored value only if its reconcile has changed the value that it read.
+func Merged[V any](read, stored, updated V) V {
+	if equality.Semantic.DeepEqual(read, updated) {
+		return stored
+	}
+	return updated
 }
 
 func (owned OwnedFields[T]) emitEvents(recorder record.EventRecorder, before, updated T) {

@@ -120,8 +120,8 @@ func TestFailedWindowIsNotJudgedAgainFromAStaleCache(t *testing.T) {
 	stored := w.reconcile().ScheduledMachine
 	w.sm = stale
 	w.machine = nil
-	OwnedFields.Copy(w.reconcile().ScheduledMachine, stored)
-	g.Expect(stored.Status.LastFailedWindow.Reason).To(Equal(v1alpha1.NoNodeYetReason))
+	written := writeAfterConflict(t, stale, stored.Status, w.reconcile().ScheduledMachine.Status)
+	g.Expect(written.LastFailedWindow.Reason).To(Equal(v1alpha1.NoNodeYetReason))
 }
 
 func TestFailedWindowHasTheDateOfAReclaimFromTheEndOfTheWindowUntilTheResume(t *testing.T) {
