@@ -27,10 +27,10 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // Events expire and Bookings are deleted, so only the log can explain an earlier size. docs/monitoring.md has the query.
@@ -88,16 +88,9 @@ func startsGracePeriod(before, after sizing.State) bool {
 	return before.GracePeriod == nil || !before.GracePeriod.Start.Equal(after.GracePeriod.Start)
 }
 
-// logRequestChange logs the start, the change and the end of a Booking or override that decides the size. It names the
-// user who keeps a pool up after its window, for which nothing is written.
+// logRequestChange logs a change of the Booking or override that decides the size.
 func logRequestChange(ctx context.Context, o *decide.Observed, d decide.Step, next *metav1.Condition) {
-	if next == nil {
-		return
-	}
-	previousReason := conditions.GetReason(o.Pool, pool.ReplicasScheduledCondition)
-	involvesRequest := schedule.IsRequested(previousReason) || schedule.IsRequested(next.Reason)
-	changes := previousReason != next.Reason || conditions.GetMessage(o.Pool, pool.ReplicasScheduledCondition) != status.Message(next.Message)
-	if involvesRequest && changes {
-		ctrl.LoggerFrom(ctx).Info("A Booking or override of the pool began, changed or ended", append([]any{"now", d.Replicas}, causeOf(o, d).LogValues()...)...)
-	}
+	overrides.LogChange(ctx, "pool", conditions.Get(o.Pool, pool.ReplicasScheduledCondition), next, func() []any {
+		return append([]any{"now", d.Replicas}, causeOf(o, d).LogValues()...)
+	})
 }
