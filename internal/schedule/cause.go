@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // Request is the user and the reason of a Booking or ScheduleOverride. Both are optional.
@@ -82,13 +83,14 @@ func (c Cause) After(reason, message string) Cause {
 }
 
 // LogValues returns the keys and values of a log line. The query in docs/monitoring.md searches for the first key.
+// The values quote users, and the text format would continue a value with a line feed on a line that looks like an entry.
 func (c Cause) LogValues() []any {
-	values := []any{"cause", c.Text}
+	values := []any{"cause", printable.Line(c.Text)}
 	if c.User != "" {
-		values = append(values, "user", c.User)
+		values = append(values, "user", printable.Line(c.User))
 	}
 	if c.Reason != "" {
-		values = append(values, "userReason", c.Reason)
+		values = append(values, "userReason", printable.Line(c.Reason))
 	}
 	return values
 }
