@@ -71,8 +71,8 @@ type Schedule struct {
 	// +kubebuilder:validation:XValidation:rule=`!self.matches(r'^(Local|localtime|posixrules|(posix|right)/.*)$')`,message=`this time zone name depends on the host: use an IANA time zone, such as UTC or Europe/Berlin`
 	Timezone string `json:"timezone,omitempty"`
 
-	// enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
-	// determines what happens to an existing one. Defaults to true.
+	// enabled can be set to false to disable the schedule. No new Machine is then created, and an existing one
+	// keeps running unless whenDisabled is Stop. Defaults to true.
 	// +optional
 	// +default=true
 	// +kubebuilder:default=true

@@ -29,6 +29,8 @@ import (
 type Inputs struct {
 	// Own is the schedule in the object's own spec.
 	Own v1alpha1.Schedule
+	// Subject is the kind of that object. It affects only messages.
+	Subject Subject
 	// Override is the object's ScheduleOverride, or nil. It takes precedence over the schedule until it expires.
 	Override *v1alpha1.ScheduleOverride
 	// SharedOverride is the ScheduleOverride of the SharedSchedule in Own.Ref, or nil. It applies whenever

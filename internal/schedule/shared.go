@@ -65,8 +65,8 @@ type compiledSchedule struct {
 	zone     *time.Location
 	rules    rules
 	errs     field.ErrorList
-	// disabled is the state to report if the schedule has enabled: false.
-	disabled *State
+	// disabledBy is the path of the first field enabled that is false, or "".
+	disabledBy string
 	// missing describes the first referenced SharedSchedule that does not exist.
 	missing string
 }
@@ -75,7 +75,7 @@ type compiledSchedule struct {
 func resolve(in Inputs, path *field.Path) compiledSchedule {
 	r := resolver{Inputs: in}
 	r.addSchedule(in.Own, in.Namespace, "", path)
-	if len(r.errs) == 0 && r.disabled == nil {
+	if len(r.errs) == 0 && r.disabledBy == "" {
 		r.timeline = r.rules.buildTimeline()
 	}
 	return r.compiledSchedule
@@ -87,9 +87,8 @@ func resolve(in Inputs, path *field.Path) compiledSchedule {
 func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName string, path *field.Path) {
 	zone, own, errs := compile(spec, path)
 	r.errs = slices.Concat(r.errs, errs, validateReferences(spec, path))
-	if !ptr.Deref(spec.Enabled, true) && r.disabled == nil {
-		const effect = "a hibernated pool wakes, and other pools and ScheduledMachines neither start nor stop Machines"
-		r.disabled = &State{Reason: v1alpha1.DisabledReason, Message: path.Child("enabled").String() + " is false: " + effect}
+	if !ptr.Deref(spec.Enabled, true) && r.disabledBy == "" {
+		r.disabledBy = path.Child("enabled").String()
 	}
 
 	switch {

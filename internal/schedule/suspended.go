@@ -39,6 +39,24 @@ const (
 	CloseWindows
 )
 
+// Subject is the kind of object that has a schedule.
+type Subject int
+
+// The subjects of a schedule.
+const (
+	ForSharedSchedule Subject = iota
+	ForMachine
+	ForPool
+	ForVariable
+)
+
+var effectsOfDisabling = map[Subject]string{
+	ForSharedSchedule: "its users neither start nor stop Machines, except that a hibernated pool wakes",
+	ForMachine:        "a running Machine keeps running, and no new Machine is created",
+	ForPool:           "a hibernated pool wakes, and other pools keep their size",
+	ForVariable:       "the variable does not scale the pool",
+}
+
 // referenced returns the SharedSchedule in Own.Ref, or nil if there is no reference or it does not exist.
 func (in Inputs) referenced() *v1alpha1.SharedSchedule {
 	if in.Own.Ref == nil {
@@ -57,13 +75,28 @@ func (r *resolver) suspendedState(path *field.Path) *State {
 	switch {
 	case stopped != nil:
 		return cmp.Or(r.Halt, stopped) // Anything that prevents a scheduled shutdown also prevents this one.
-	case r.disabled != nil:
-		return r.disabled
+	case r.disabledBy != "":
+		return r.disabledState()
 	case len(r.errs) > 0 || (r.missing != "" && r.InvalidMachine):
 		return Invalid()
 	default:
 		return nil
 	}
+}
+
+// disabledState returns the state of a schedule that is disabled with whenDisabled: Keep.
+func (r *resolver) disabledState() *State {
+	message := r.disabledBy + " is false: " + effectsOfDisabling[r.Subject]
+	isDisabledByShared := r.Subject == ForSharedSchedule || ptr.Deref(r.Own.Enabled, true)
+
+	switch {
+	case r.Subject == ForVariable: // The variable lacks whenDisabled.
+	case isDisabledByShared:
+		message += ". To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule"
+	default:
+		message += ". To shut down as at the end of a window instead, set whenDisabled: Stop in the schedule"
+	}
+	return &State{Reason: v1alpha1.DisabledReason, Message: message}
 }
 
 // stoppedState returns the state of a schedule that is disabled with whenDisabled: Stop, or nil for any other

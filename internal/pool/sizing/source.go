@@ -159,7 +159,7 @@ func (s Source) at(t time.Time) Source {
 
 // SourceOfVariable evaluates the ClusterClass variable. root names it in errors.
 func SourceOfVariable(spec *variables.PoolSchedule, root *field.Path, now time.Time) Source {
-	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule}, root)
+	plan, errs := schedule.NewPlan(schedule.Inputs{Own: spec.Schedule, Subject: schedule.ForVariable}, root)
 	s := Source{State: plan.At(now), plan: plan, Revision: codec.Hash(codec.Encode(spec))}
 	errs = slices.Concat(errs, spec.Validate(root))
 

@@ -195,6 +195,7 @@ func (o Objects) Plan() (*schedule.Plan, field.ErrorList) {
 	// only if the status shows that a window was open, or that the shutdown has begun.
 	plan, errs := schedule.NewPlan(schedule.Inputs{
 		Own:                o.ScheduledMachine.Spec.Schedule,
+		Subject:            schedule.ForMachine,
 		Override:           o.Override,
 		Halt:               o.haltState(invalid),
 		InvalidMachine:     len(machineErrs) > 0,

@@ -264,7 +264,7 @@ func TestStopWithAnEndIsAcceptedWhileTheSpecKeepsTheMachinesOff(t *testing.T) {
 		{"the end has no default", "", officeTarget(withKillSwitch), `error: .* while spec.killSwitch is true: specify an end time, .*`},
 		{"a paused target is rejected", tomorrow, officeTarget(withKillSwitch, paused), `error: .* is paused, .*`},
 		{"a disabled schedule that keeps its Machine is rejected", tomorrow, officeTarget(withSchedule(v1alpha1.Schedule{Enabled: new(false)})),
-			`error: the override would have no effect: .*`},
+			`error: the override would have no effect: .*a running Machine keeps running.*set whenDisabled: Stop in the schedule`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			row.target.isBeingStopped = true
