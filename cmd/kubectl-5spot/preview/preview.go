@@ -178,6 +178,7 @@ func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks
 	p.declared = explain.Situation{ScheduledMachine: sm, Pool: &explain.Pool{Taints: inherited}}
 	p.listTaintsOfNewNode()
 	p.addNotice(sm.Spec.ShutdownNotice, shutdown.ForMachine(sm.Spec))
+	p.noteUncopiedLabels(sm.Spec.MachineTemplate)
 	return p, nil
 }
 
