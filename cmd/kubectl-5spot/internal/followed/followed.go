@@ -90,7 +90,8 @@ func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, clu
 	case len(ofPool.Invalid) > 0:
 		warn("No taints are applied until you fix those of MachineDeployment %s: %s.", []string{ofPool.Invalid.ToAggregate().Error()})
 	case machine != nil && templates.RecordedOn(machine).Pool == "":
-		warn("These taints of MachineDeployment %s apply only from the next Machine on: %s.", taintsExcept(ofPool.List, sm.Spec.NodeTaints, inherited))
+		warn("These taints of MachineDeployment %s apply only from the next Machine on: %s. To taint the running Node now, add them to spec.nodeTaints.",
+			taintsExcept(slices.Concat(ofPool.List, declarableTaints(ofTemplate, machine)), sm.Spec.NodeTaints, inherited))
 	}
 
 	warn("The Node cannot get these labels of MachineDeployment %s, because that pool would then select the Machine: %s.",
@@ -100,6 +101,15 @@ func Compare(sm *v1alpha1.ScheduledMachine, md *clusterv1.MachineDeployment, clu
 		copied = fmt.Sprintf("Cluster API gives each new Node these labels and taints of MachineDeployment %s: %s.", md.Name, strings.Join(copyable, ", "))
 	}
 	return copied, warnings
+}
+
+// declarableTaints returns the taints of a pool's Machine template that a Machine lacks, and that nodeTaints can replace.
+func declarableTaints(ofTemplate templates.LabelsAndTaints, machine *clusterv1.Machine) []v1alpha1.NodeTaint {
+	ofTemplate.Taints = slices.DeleteFunc(slices.Clone(ofTemplate.Taints), func(t clusterv1.MachineTaint) bool {
+		isLasting := t.Propagation == clusterv1.MachineTaintPropagationAlways
+		return !isLasting || taints.ReservedKey(t.Key) || slices.Contains(machine.Spec.Taints, t)
+	})
+	return ofTemplate.NodeTaints()
 }
 
 // labelsExcept formats and sorts the labels whose keys are not in known.

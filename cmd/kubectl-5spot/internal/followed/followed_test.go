@@ -63,6 +63,10 @@ func TestCompareGivesEachLabelAndTaintTheRemedyThatWorksForIt(t *testing.T) {
 	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{
 		Name: "nodeTaints", Value: apiextensionsv1.JSON{Raw: []byte(`[{"key": "batch", "value": "other", "effect": "NoSchedule"}, {"key": "driver", "effect": "NoSchedule"}]`)},
 	}}
-	_, warnings = Compare(sm, md, cluster, &clusterv1.Machine{})
-	g.Expect(warnings).To(HaveExactElements(HaveSuffix("apply only from the next Machine on: batch:NoSchedule."), selected))
+	always := func(key string) clusterv1.MachineTaint {
+		return clusterv1.MachineTaint{Key: key, Effect: "NoSchedule", Propagation: clusterv1.MachineTaintPropagationAlways}
+	}
+	md.Spec.Template.Spec.Taints = append(md.Spec.Template.Spec.Taints, always("gpu"), always("kubernetes.io/arch"), always("present"))
+	_, warnings = Compare(sm, md, cluster, &clusterv1.Machine{Spec: clusterv1.MachineSpec{Taints: []clusterv1.MachineTaint{always("present")}}})
+	g.Expect(warnings).To(HaveExactElements(HaveSuffix("apply only from the next Machine on: batch:NoSchedule, gpu:NoSchedule. To taint the running Node now, add them to spec.nodeTaints."), selected))
 }
