@@ -255,7 +255,7 @@ const (
 	// NextMachineReason: a change to the spec, its pool or the control plane's version only applies to the next Machine. The message
 	// lists the changes and explains how to replace the Machine now. Or the machine image has an older kubelet than the Machine's version.
 	NextMachineReason = "NextMachine"
-	// MachineAdoptedReason: the Machine was adopted, for example from 5-Spot, so the spec that it was created from
+	// MachineAdoptedReason: the Machine was adopted, for example from FINOS 5-Spot, so the spec that it was created from
 	// is unknown. The condition is Unknown until the next Machine is created.
 	MachineAdoptedReason = "Adopted"
 )

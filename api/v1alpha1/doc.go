@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package v1alpha1 contains the 5spot.finos.org/v1alpha1 API. Its main kind is ScheduledMachine, which
 // defines when a Cluster API Machine exists and which taints its Node has. Most manifests written for the
-// v1alpha1 API of the 5-Spot controller can be applied unchanged.
+// v1alpha1 API of the FINOS 5-Spot controller can be applied unchanged.
 //
 // +kubebuilder:object:generate=true
 // +groupName=5spot.finos.org

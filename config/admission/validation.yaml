@@ -66,7 +66,7 @@ spec:
         !variables.labels[i][k].matches(r'^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$'))
         .map(k, variables.fieldPaths[i] + ".labels['" + k + "']: '" + variables.labels[i][k] + "'")).filter(bad, bad.size() > 0)
   # Key prefixes that Kubernetes, Cluster API and this provider use to track their objects. Other
-  # 5spot.finos.org keys are allowed, because manifests written for 5-Spot use some. The controller and the
+  # 5spot.finos.org keys are allowed, because manifests written for FINOS 5-Spot use some. The controller and the
   # kubectl plugin have the same list.
   - name: reserved
     expression: >-

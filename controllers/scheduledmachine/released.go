@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// ReclaimReconciler configures 5-Spot's reclaim agent, and turns its requests into ScheduleOverrides. Programs that
+// ReclaimReconciler configures FINOS 5-Spot's reclaim agent, and turns its requests into ScheduleOverrides. Programs that
 // embed it should call controllers.Setup.
 type ReclaimReconciler = reclaim.Reconciler
 

@@ -52,7 +52,7 @@ func (c *converter) warnf(format string, args ...any) {
 	c.warnings = append(c.warnings, fmt.Sprintf(format, args...))
 }
 
-// Objects converts 5-Spot's objects in place, and checks each result with validate. It leaves other objects
+// Objects converts FINOS 5-Spot's objects in place, and checks each result with validate. It leaves other objects
 // unchanged. Every warning and error names its object. After an error, the objects must not be used.
 func Objects(objects []*unstructured.Unstructured, validate func(*unstructured.Unstructured) error) (warnings []string, err error) {
 	schedules, errs := indexSchedules(objects)
@@ -97,7 +97,7 @@ func nameConflict(otherKind, name string) error {
 	return fmt.Errorf("the input also has a %s named %s, and both would become the same SharedSchedule: rename one of them and its references", otherKind, name)
 }
 
-// convert converts the object if it belongs to 5-Spot, and reports whether it did.
+// convert converts the object if it belongs to FINOS 5-Spot, and reports whether it did.
 func (c *converter) convert() (bool, error) {
 	gvk := c.object.GroupVersionKind()
 	var convertSpec func(version string, spec map[string]any) error

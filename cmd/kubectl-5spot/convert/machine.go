@@ -101,7 +101,7 @@ func (c *converter) convertMachineSchedule(spec map[string]any) (err error) {
 	return nil
 }
 
-// convertReference returns a schedule that refers to the SharedSchedule that replaces one of 5-Spot's schedules.
+// convertReference returns a schedule that refers to the SharedSchedule that replaces one of FINOS 5-Spot's schedules.
 func (c *converter) convertReference(fields map[string]any) (map[string]any, error) {
 	var ref struct {
 		APIVersion string `json:"apiVersion"`

@@ -29,7 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// convertSchedule turns one of 5-Spot's schedule kinds into a SharedSchedule.
+// convertSchedule turns one of FINOS 5-Spot's schedule kinds into a SharedSchedule.
 func (c *converter) convertSchedule(version string, spec map[string]any) error {
 	kind := c.object.GetKind()
 	c.object.SetKind(sharedKind)
@@ -85,7 +85,7 @@ func (c *converter) convertDaysAndHours(fields map[string]any, path string) erro
 
 var spacedSeparator = regexp.MustCompile(`\s*([,-])\s*`)
 
-// removeSpaces removes the spaces that 5-Spot allows around the items of a list such as "9 - 12, 14".
+// removeSpaces removes the spaces that FINOS 5-Spot allows around the items of a list such as "9 - 12, 14".
 func removeSpaces(list string) string {
 	return spacedSeparator.ReplaceAllString(strings.TrimSpace(list), "$1")
 }

@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// These values are defined by 5-Spot's reclaim agent and its DaemonSet.
+// These values are defined by FINOS 5-Spot's reclaim agent and its DaemonSet.
 const (
 	agentNamespace      = "5spot-system"
 	agentName           = "5spot-reclaim-agent"
@@ -71,7 +71,7 @@ func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMach
 	switch {
 	case apierrors.IsNotFound(err):
 		status.Set(sm, armedCondition(metav1.ConditionFalse, v1alpha1.ReclaimAgentNotReadyReason, fmt.Sprintf(
-			"Workload cluster %s has no namespace %s, so spec.killIfCommands has no effect: install 5-Spot's reclaim agent there", sm.Spec.ClusterName, agentNamespace)))
+			"Workload cluster %s has no namespace %s, so spec.killIfCommands has no effect: install FINOS 5-Spot's reclaim agent there", sm.Spec.ClusterName, agentNamespace)))
 		return nil
 	case err != nil:
 		return fmt.Errorf("writing ConfigMap %s in the workload cluster: %w", client.ObjectKeyFromObject(configMapOf(node)), err)

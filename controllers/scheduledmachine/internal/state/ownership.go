@@ -54,7 +54,7 @@ func (s Snapshot) OwnsChild(obj metav1.Object) bool {
 		return false // Another owner has taken over the Machine, which still needs this object.
 	}
 	if s.Machine != nil && metav1.IsControlledBy(obj, s.Machine) {
-		return true // The objects of a Machine that was adopted from 5-Spot have no other sign of ownership.
+		return true // The objects of a Machine that was adopted from FINOS 5-Spot have no other sign of ownership.
 	}
 	if parent.Owns(s.ScheduledMachine, obj) {
 		return true

@@ -114,7 +114,7 @@ func Checked(errs ...error) Change {
 	return func(o *state.Snapshot) { conditions.Set(o.ScheduledMachine, c) }
 }
 
-// AdoptedChildren removes the source hashes, which objects created by 5-Spot do not have.
+// AdoptedChildren removes the source hashes, which objects created by FINOS 5-Spot do not have.
 func AdoptedChildren(o *state.Snapshot) {
 	for _, obj := range o.Children.All() {
 		obj.SetAnnotations(nil)
