@@ -55,7 +55,7 @@ var _ = It("A rollback at night wakes only the pools that a tool pins, and leave
 	stop := expectations.Create(ctx, env.Client, environment.Override(schedule, v1alpha1.OverrideStopped, now.Now().Add(24*time.Hour)))
 	expectations.Create(ctx, env.Client, schedule)
 
-	steps, err := doctest.Scripts(released.Page, "v0.1.4") // The last release without takeOver.
+	steps, err := doctest.Scripts("docs/how-to/git-to-production.md", "Stop using takeOver")
 	Expect(err).NotTo(HaveOccurred())
 	Expect(steps).To(HaveLen(3))
 	removeField, listPools, deletePolicy := steps[0], steps[1], steps[2]
