@@ -34,20 +34,29 @@ func git(g Gomega, dir string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
-	g := NewWithT(t)
-	page, err := os.ReadFile(filepath.Join("../../../..", Page))
+// sectionsOf returns the second-level headings of a page.
+func sectionsOf(g Gomega, page string) (sections []string) {
+	text, err := os.ReadFile(filepath.Join("../../../..", page))
 	g.Expect(err).NotTo(HaveOccurred())
-	var sections []string
-	for line := range strings.Lines(string(page)) {
+
+	for line := range strings.Lines(string(text)) {
 		heading, isSection := strings.CutPrefix(line, "## ")
 		if isSection {
 			sections = append(sections, strings.TrimSpace(heading))
 		}
 	}
-	g.Expect(Versions()).To(Equal(sections))
-	g.Expect(sections).To(ContainElement("v0.1.0"))
-	g.Expect(sections[0]).To(Equal(Latest))
+	return sections
+}
+
+func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
+	g := NewWithT(t)
+	versions, err := Versions()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(versions).To(ContainElement("v0.1.0"))
+	g.Expect(versions[0]).To(Equal(Latest))
+
+	g.Expect(sectionsOf(g, Page)).To(Equal(versions[:1]))
+	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(versions[1:]))
 }
 
 func TestUnpackRejectsAnUnknownVersion(t *testing.T) {
