@@ -55,8 +55,15 @@ func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
 	g.Expect(versions).To(ContainElement("v0.1.0"))
 	g.Expect(versions[0]).To(Equal(Latest))
 
-	g.Expect(sectionsOf(g, Page)).To(Equal(versions[:1]))
-	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(versions[1:]))
+	var headings []string
+	next := "this version"
+	for _, version := range versions {
+		headings = append(headings, "From "+version+" to "+next+" and back")
+		next = version
+	}
+
+	g.Expect(sectionsOf(g, Page)).To(Equal(headings[:1]))
+	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(headings[1:]))
 }
 
 func TestUnpackRejectsAnUnknownVersion(t *testing.T) {
