@@ -59,7 +59,7 @@ var _ = DescribeTable("The migration page keeps running Machines, in both direct
 	running, original := hostObjects(), shell(getSpec)
 
 	follow("Step 1: Export and convert", nil)
-	follow("Step 2: Stop 5-Spot", nil)
+	follow("Step 2: Stop FINOS 5-Spot", nil)
 	By("rejecting a user who may not create Machines while neither controller runs")
 	shell("kubectl create role " + version + " --verb=create --resource=scheduledmachines")
 	shell("kubectl create rolebinding " + version + " --role=" + version + " --user=team")
@@ -107,7 +107,7 @@ var _ = DescribeTable("The migration page keeps running Machines, in both direct
 	running = hostObjects()
 	follow("Roll back", func() { Expect(stopManager()).To(Succeed()) })
 	follow(deleteCRDStep, nil)
-	follow("Restore 5-Spot", nil)
+	follow("Restore FINOS 5-Spot", nil)
 	Expect(shell(getSpec)).To(Equal(original))
 	Expect(hostObjects()).To(Equal(running))
 	Expect(expectations.Get(ctx, env.Client, machine)(Default).OwnerReferences).NotTo(ContainElement(HaveField("Kind", "ScheduledMachine")))
