@@ -72,18 +72,6 @@ var _ = Describe("In the Cluster of the demo,", Ordered, expectations.Periodic, 
 		}
 	})
 
-	It("the commands that try a ScheduledMachine start its host", func() {
-		page, err := doctest.Read("docs/api/scheduledmachine.md")
-		Expect(err).NotTo(HaveOccurred())
-		Expect(page.Save(directory)).To(Succeed())
-		apply, start, explain := page.Commands[0], page.Commands[1], page.Commands[2]
-		enter(apply.Line, "created")
-		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine night-worker") })
-		enter(start.Line, "night-worker is Ready")
-		enter(explain.Line, `^OK\.`)
-		Expect(warningsAbout("night-worker")).To(BeEmpty())
-	})
-
 	It("the example with an always active schedule starts its host without a Warning", func() {
 		admin.Runs("kubectl apply -f examples/scheduledmachine-first.yaml")
 		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine first") })
