@@ -39,20 +39,18 @@ import (
 type Config = criconfig.Config
 
 const (
-	// crioSocket is the path of CRI-O's socket, relative to /run.
-	crioSocket = "crio/crio.sock"
 	// podNameLabel is the label in which the kubelet records a sandbox's Pod name.
 	podNameLabel = "io.kubernetes.pod.name"
 	// maxResponseBytes limits the size of a runtime's response. Typical ones have tens of kilobytes.
 	maxResponseBytes = 4 << 20
 )
 
-// sockets lists the known runtime sockets, relative to /run. All except crioSocket are containerd's.
+// sockets lists the known runtime sockets, relative to /run. All except CRI-O's are containerd's.
 var sockets = []string{
 	"containerd/containerd.sock",
 	"k3s/containerd/containerd.sock", // RKE2 uses the same path as k3s.
 	"k0s/containerd.sock",
-	crioSocket,
+	criconfig.CRIOSocket,
 	"containerd.sock", // On MicroK8s, the snap's run directory is mounted instead of /run.
 }
 
@@ -63,7 +61,7 @@ var errNoCNISettings = errors.New("the container runtime does not report its CNI
 // Docker's containerd, and only the one that the kubelet uses runs the Pod.
 func Ask(ctx context.Context, runDir, pod string) (Config, error) {
 	return ask(ctx, runDir, pod, func(client runtimeapi.RuntimeServiceClient, socket string) (Config, error) {
-		if socket == filepath.Join(runDir, crioSocket) {
+		if socket == filepath.Join(runDir, criconfig.CRIOSocket) {
 			return queryCRIO(ctx, socket)
 		}
 		return queryContainerd(ctx, client)

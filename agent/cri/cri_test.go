@@ -28,6 +28,8 @@ import (
 	. "github.com/onsi/gomega"
 	"google.golang.org/grpc"
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 // fake is a container runtime that answers CRI requests with fixed data.
@@ -78,7 +80,7 @@ func (f fake) serve(t *testing.T, runDir, socket string) {
 	server := grpc.NewServer()
 	runtimeapi.RegisterRuntimeServiceServer(server, f)
 	listener := listen(t, runDir, socket)
-	if socket != crioSocket {
+	if socket != criconfig.CRIOSocket {
 		go func() { _ = server.Serve(listener) }()
 		t.Cleanup(server.Stop)
 		return
@@ -123,7 +125,7 @@ func TestAskQueriesTheRuntimeThatRunsTheAgent(t *testing.T) {
 		{"k3s and Docker", map[string]fake{
 			"containerd/containerd.sock": {pod: "other", cniconfig: containerd2}, "k3s/containerd/containerd.sock": {pod: "ours", cniconfig: containerd1},
 		}, reported, ""},
-		{"CRI-O", map[string]fake{crioSocket: {pod: "ours"}}, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
+		{"CRI-O", map[string]fake{criconfig.CRIOSocket: {pod: "ours"}}, Config{ConfDir: "/etc/cni/net.d/", PluginDirs: []string{"/opt/cni/bin/", "/usr/lib/cni/"}}, ""},
 		{"silent", map[string]fake{"containerd/containerd.sock": {pod: "ours"}}, Config{}, errNoCNISettings.Error()},
 		{"none", nil, Config{}, "cannot query the container runtime that runs the agent's Pod"},
 		{"another's", map[string]fake{"containerd/containerd.sock": {pod: "other"}}, Config{}, "does not run Pod aether-system/ours"},

@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/cmd/aether-agent/app"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
@@ -84,7 +85,7 @@ func run(ctx context.Context, o options, log logr.Logger) error {
 		Conflists: conflist.Dir, NodeConflists: node.Conf,
 		Plugins: install.Dir, NodePlugins: node.Bin, Program: install.Program,
 		// The DaemonSet mounts the host's network namespace directory and /run at these paths.
-		Netns: "/var/run/netns", Runtimes: "/host/run",
+		Netns: "/var/run/netns", Runtimes: criconfig.RunDir,
 		// The agent uses the host network. Listen on loopback, because only the kubelet needs the
 		// probes.
 		HealthAddress: net.JoinHostPort("127.0.0.1", cmp.Or(os.Getenv("HEALTH_PORT"), "9441")), MetricsAddress: o.metricsAddress, Log: log,

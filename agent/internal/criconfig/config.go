@@ -14,9 +14,16 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package criconfig defines the result type of package agent/cri. It is separate so that cni-install,
-// which never queries the container runtime, does not link gRPC.
+// Package criconfig defines the paths and the result type of package agent/cri. It is separate so that
+// cni-install, which never queries the container runtime, does not link gRPC.
 package criconfig
+
+const (
+	// RunDir is where the host's /run is mounted in Aether's containers.
+	RunDir = "/host/run"
+	// CRIOSocket is the path of CRI-O's socket, relative to /run.
+	CRIOSocket = "crio/crio.sock"
+)
 
 // Config holds the CNI settings that a container runtime reports.
 type Config struct {
