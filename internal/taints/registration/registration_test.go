@@ -67,6 +67,7 @@ func TestAddPendingTaintKeepsTheTaintsOfK0s(t *testing.T) {
 		"other kubelet arguments":          added(`"--kubelet-extra-args=--node-ip=$(hostname -i)"`),
 		"already present":                  {`args: ["--taints=OURS"]`, alreadyHeld},
 		"already present with a value":     {`args: [--taints, "'a:NoExecute,KEY=true:NoSchedule'"]`, alreadyHeld},
+		"already present, empty value":     {`args: ["--taints=KEY=:NoSchedule"]`, alreadyHeld},
 		"already present with a profile":   {`args: ["--profile=gpu --taints OURS"]`, alreadyHeld},
 		"the same key with another effect": added(`"--taints=KEY:PreferNoSchedule"`),
 		"a profile":                        {`args: [--profile=gpu]`, notHeld},

@@ -83,19 +83,22 @@ func TestBuildHoldsEachSupportedKindButChangesOnlyTheHashOfKubeadm(t *testing.T)
 	for kind, hashSuffix := range map[string]string{"KubeadmConfig": "-hold", "K0sWorkerConfig": "", "RKE2Config": "", "KThreesConfig": ""} {
 		t.Run(kind, func(t *testing.T) {
 			g := NewWithT(t)
-			build := func(hold bool) *unstructured.Unstructured {
+			build := func(hold bool, taints ...v1alpha1.NodeTaint) *unstructured.Unstructured {
 				sm := &v1alpha1.ScheduledMachine{}
 				sm.Spec.BootstrapSpec = &v1alpha1.EmbeddedObject{APIVersion: "bootstrap.cluster.x-k8s.io/v1beta2", Kind: kind}
 				sm.Spec.HoldUntilTainted = hold
+				sm.Spec.NodeTaints = taints
 				obj, _, err := Client{}.Build(t.Context(), sm, Sources(sm.Spec).Bootstrap)
 				g.Expect(err).NotTo(HaveOccurred())
 				return obj
 			}
 			held := build(true)
 			plain := build(false)
+			onlyTainted := build(false, v1alpha1.NodeTaint{Key: "workload", Effect: "NoSchedule"})
 
 			g.Expect(held.MarshalJSON()).To(ContainSubstring(v1alpha1.PendingTaint))
 			g.Expect(plain.Object).NotTo(HaveKey("spec"))
+			g.Expect(onlyTainted.Object).NotTo(HaveKey("spec"))
 			g.Expect(HashOf(held).String()).To(Equal(HashOf(plain).String() + hashSuffix))
 		})
 	}
