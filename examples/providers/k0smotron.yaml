@@ -18,9 +18,14 @@ spec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: K0sWorkerConfig
     spec:
+      preK0sCommands:
+      # Reset a host that was off when its last window closed. Use these two commands only for a worker that is a
+      # RemoteMachine. They erase k0s's data, so a second Machine for a host that is still in use ends the first
+      # one's Pods. With --data-dir, see docs/how-to/providers.md#use-another-data-directory.
+      - systemctl stop k0sworker || true
+      - k0s reset || true
       # Remove the files that Aether may have left in an earlier window, unless the host is still joined.
       # Without Aether's agent, they keep Pods from starting.
-      preK0sCommands:
       - test -e /var/lib/k0s/kubelet.conf || rm -f /etc/cni/net.d/*/zz-aether-cni.conf /etc/cni/net.d/.aether-cni-entry || true
       # The Node is named after the Machine. To use the hostname instead, set useSystemHostname: true.
   infrastructureSpec:
