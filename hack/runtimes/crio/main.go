@@ -16,12 +16,14 @@ limitations under the License.
 
 // Command crio sets up Pod networks with CRI-O's CNI library, in this process's network namespace. It reads one
 // Pod name per line, and prints the name of the selected network or an empty line if none is usable.
+// The line "delete NAME" tears down the network of that Pod instead.
 package main
 
 import (
 	"bufio"
 	"fmt"
 	"os"
+	"strings"
 
 	"github.com/cri-o/ocicni/pkg/ocicni"
 )
@@ -32,21 +34,27 @@ func main() {
 		os.Exit(2)
 	}
 	networks, err := ocicni.InitCNIWithCache(os.Args[1], os.Args[2], os.Args[3], os.Args[4:]...)
-	if err != nil {
-		fmt.Fprintln(os.Stderr, "crio:", err)
-		os.Exit(1)
-	}
+	exitOn(err)
 	for names := bufio.NewScanner(os.Stdin); names.Scan(); {
 		if networks.Status() != nil {
 			fmt.Println()
 			continue
 		}
-		pod := ocicni.PodNetwork{Namespace: "default", Name: names.Text(), ID: names.Text(), UID: names.Text(), NetNS: "/proc/self/ns/net"}
-		made, err := networks.SetUpPod(pod)
-		if err != nil {
-			fmt.Fprintln(os.Stderr, "crio:", err)
-			os.Exit(1)
+		name, isDeletion := strings.CutPrefix(names.Text(), "delete ")
+		pod := ocicni.PodNetwork{Namespace: "default", Name: name, ID: name, UID: name, NetNS: "/proc/self/ns/net"}
+		if isDeletion {
+			exitOn(networks.TearDownPod(pod))
+			continue
 		}
+		made, err := networks.SetUpPod(pod)
+		exitOn(err)
 		fmt.Println(made[0].Name)
+	}
+}
+
+func exitOn(err error) {
+	if err != nil {
+		fmt.Fprintln(os.Stderr, "crio:", err)
+		os.Exit(1)
 	}
 }
