@@ -63,11 +63,14 @@ type Options struct {
 	// agent.Folders. Root is where the host's root directory is mounted; it is needed only if Former
 	// is set.
 	Former, Root string
-	// StandIn is a no-op CNI plugin that Uninstall installs in place of the plugin if a
-	// configuration still refers to aether-cni. If StandIn is empty, the real plugin stays and rejects
-	// new Pods, because no agent is running.
+	// StandIn is a no-op CNI plugin that Uninstall leaves in place of the plugin on CRI-O, or if a
+	// configuration still refers to aether-cni. If StandIn is empty, the real plugin stays only in the
+	// second case. It then rejects new Pods, because no agent is running.
 	StandIn string
-	Log     logr.Logger
+	// Runtimes is the mount point of the host's /run, in which Uninstall looks for CRI-O's socket. If
+	// it is empty, Uninstall assumes another container runtime.
+	Runtimes string
+	Log      logr.Logger
 }
 
 // Install installs the plugin and adds it to the active CNI configuration. It is idempotent. A

@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 )
 
 // ErrNamed means that Uninstall could not remove aether-cni from some configuration files. It left a
@@ -35,6 +36,10 @@ var ErrNamed = errors.New("some CNI configuration files still refer to " + agent
 // Uninstall removes the plugin binary, the saved copy of its configuration, and the aether-cni entries
 // in all configuration files, including copies made by other tools. It covers the current and the
 // previous CNI directories. The agent must be stopped first, or it will add aether-cni back.
+//
+// On CRI-O, Uninstall replaces the binary with o.StandIn instead. CRI-O deletes a Pod with the
+// configuration that started it, and calls the last plugin first. Without the binary, that call would
+// fail, and the primary CNI would never release the Pod's IP address.
 //
 // Uninstall continues after errors, returns all of them, and can be run again. The error wraps
 // ErrNamed if the only problem is that some configuration files could not be cleaned.
@@ -58,16 +63,25 @@ func Uninstall(o Options) error {
 		errs = append(errs, removeFile(o, entryFile(f)))
 	}
 
-	if len(cleanErrs) > 0 {
+	switch {
+	case len(cleanErrs) > 0:
 		// Some CNI configuration files may still list aether-cni, so Pods need a binary with that name.
 		// Install the no-op plugin in every binary directory, because the container runtime may use any of
 		// them.
 		errs = append(errs, o.installStandIn(dirs))
-	} else {
+	case o.StandIn != "" && o.runsCRIO():
+		// Repeat the replacement, whose failure is an error now that the binary stays.
+		errs = append(errs, o.installStandIn(withBinary))
+		for _, f := range dirs {
+			errs = append(errs, removeTempFiles(binaryPath(f)))
+		}
+	default:
+		// Other runtimes need no binary, and a leftover one could shadow a later installation in another directory.
 		for _, f := range dirs {
 			errs = append(errs, removeFile(o, binaryPath(f)))
 		}
 	}
+
 	if err := errors.Join(errs...); err != nil || len(cleanErrs) == 0 {
 		return errors.Join(append(errs, cleanErrs...)...)
 	}
@@ -76,6 +90,11 @@ func Uninstall(o Options) error {
 
 func binaryPath(f agent.Folders) string { return filepath.Join(f.Bin, agent.PluginType) }
 func entryFile(f agent.Folders) string  { return filepath.Join(f.Conf, agent.EntryFile) }
+
+// runsCRIO reports whether the node has CRI-O's socket.
+func (o Options) runsCRIO() bool {
+	return o.Runtimes != "" && !conflist.Missing(filepath.Join(o.Runtimes, criconfig.CRIOSocket))
+}
 
 // installStandIn replaces the plugin binary with a no-op CNI plugin, which needs no agent.
 func (o Options) installStandIn(dirs []agent.Folders) error {

@@ -41,6 +41,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -273,8 +274,39 @@ func TestUninstallReplacesAgentsAndRemovesGuard(t *testing.T) {
 	g.Expect(is.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).To(Equal("0"))
 	g.Expect(is.Spec.Template.Spec.InitContainers[0].Args).To(Equal([]string{"uninstall"}))
 	g.Expect(is.Spec.Template.Spec.Containers[0].Args).To(Equal([]string{"--cni-conflist-reassert=false"}))
+	wasPod, isPod := &was.Spec.Template.Spec, &is.Spec.Template.Spec
+	var agentsRunMount corev1.VolumeMount
+	g.Expect(wasPod.Containers[0].VolumeMounts).To(ContainElement(HaveField("MountPath", criconfig.RunDir), &agentsRunMount))
+	g.Expect(isPod.InitContainers[0].VolumeMounts).To(ConsistOf(append(wasPod.InitContainers[0].VolumeMounts, agentsRunMount)))
+	g.Expect(isPod.Volumes).To(ConsistOf(wasPod.Volumes), "only the order may differ")
+
+	wasPod.InitContainers[0].VolumeMounts = isPod.InitContainers[0].VolumeMounts
+	wasPod.Volumes = isPod.Volumes
 	was.Spec.UpdateStrategy = is.Spec.UpdateStrategy
 	was.Spec.Template.Spec.InitContainers[0].Args = is.Spec.Template.Spec.InitContainers[0].Args
 	was.Spec.Template.Spec.Containers[0].Args = is.Spec.Template.Spec.Containers[0].Args
 	g.Expect(is).To(Equal(was))
+}
+
+// The API server rejects a mount without a volume, which would block the uninstall.
+func TestUninstallMountsAnEmptyVolumeIfAPatchRemovedTheHostsRun(t *testing.T) {
+	g := NewWithT(t)
+	sources := files(g)
+	base, err := sources.ReadFile("base/kustomization.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(sources.WriteFile("base/kustomization.yaml", append(base, `
+patches:
+- patch: |-
+    apiVersion: apps/v1
+    kind: DaemonSet
+    metadata: {name: aether-agent, namespace: aether-system}
+    spec:
+      template:
+        spec:
+          containers: [{name: aether-agent, volumeMounts: [{mountPath: /host/run, $patch: delete}]}]
+          volumes: [{name: runtimes, $patch: delete}]
+`...))).To(Succeed())
+
+	ds := get[*appsv1.DaemonSet](g, render(g, sources, manifests.Uninstall), daemonSet)
+	g.Expect(ds.Spec.Template.Spec.Volumes).To(ContainElement(corev1.Volume{Name: "runtimes"}))
 }

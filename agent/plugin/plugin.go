@@ -159,13 +159,14 @@ func noAgentHint() string {
 	return fmt.Sprintf("The kubelet retries until the agent responds. Check the agent with: kubectl get pods -o wide -n %[1]s -l %[2]s=%[3]s. "+
 		"If this cluster has no Aether, the host missed the uninstall or came from another cluster. "+
 		"In that case, go to the host's CNI configuration directory, usually /etc/cni/net.d. "+
-		"There, delete the plugin entry of type %[4]s from any .conflist file that has it, and run `rm -f */zz-%[4]s.conf %[5]s`. Then delete the file %[6]s",
+		"There, delete the plugin entry of type %[4]s from any .conflist file that has it, and run `rm -f */zz-%[4]s.conf %[5]s`. "+
+		"On CRI-O, wait until all older Pods are gone. Then delete the file %[6]s",
 		agent.Namespace, agent.NameLabel, agent.Name, agent.PluginType, agent.EntryFile, os.Args[0])
 }
 
 // StandIn returns the CNI commands of a no-op CNI plugin that never calls the agent. An uninstall
-// replaces aether-cni with this plugin while a CNI configuration still lists aether-cni, because Pods
-// could not start if the binary were missing.
+// replaces aether-cni with this plugin while the container runtime may still call aether-cni, because
+// Pods could not start or release their IP addresses if the binary were missing.
 func StandIn() skel.CNIFuncs {
 	noop := func(*skel.CmdArgs) error { return nil }
 	return skel.CNIFuncs{Add: passThrough, Check: noop, Del: noop, GC: noop, Status: noop}

@@ -144,7 +144,8 @@ func (r *Reconciler) uninstallFromNodes(ctx context.Context, s *scope) (statusAc
 	if files := leftoverFiles(s.snapshot.pods); done && len(files) > 0 {
 		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(
 			"Some CNI configuration files could not be edited and still reference "+agent.PluginType+". Pods start normally. "+
-				"Remove the entry from these files, then delete the binary from the CNI plugin directory. "+status.JoinTruncated(files)))
+				"Remove the entry from these files. On CRI-O, wait until all older Pods are gone. "+
+				"Then delete the binary from the CNI plugin directory. "+status.JoinTruncated(files)))
 	}
 	if names := nodesPossiblyMissed(inv, findAgents(unpatched), s.snapshot); done && len(names) > 0 {
 		r.Recorder.Event(s.installation, corev1.EventTypeWarning, v1alpha1.LeftOnNodesEvent, status.Message(

@@ -15,9 +15,9 @@ limitations under the License.
 */
 
 // Command cni-install installs Aether's CNI plugin on a node, as the agent's init container, and
-// uninstalls it when the add-on is removed. If a CNI configuration still refers to the plugin after
+// uninstalls it when the add-on is removed. If the container runtime may still call the plugin after
 // the uninstall, cni-install copies itself over the plugin binary and acts as a no-op CNI plugin, so
-// that Pods can still start.
+// that Pods can still start and be deleted.
 package main
 
 import (
@@ -26,6 +26,7 @@ import (
 	"io"
 	"log/slog"
 	"os"
+	"path/filepath"
 	"strings"
 
 	"github.com/containernetworking/cni/pkg/skel"
@@ -35,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/install"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/plugin"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
@@ -46,11 +48,13 @@ const usage = `Usage: cni-install [install|uninstall|--version]
   uninstall  Remove the plugin from all CNI configuration files and delete its binary. Stop
              the agent first, or it will restore the plugin. If a file cannot be cleaned, the
              binary is replaced with a no-op CNI plugin so that Pods can still start.
+             The no-op plugin also stays on CRI-O, which calls it to delete the older Pods.
 
 Mount these host directories in the container:
 
   /etc/cni/net.d  at ` + conflist.Dir + `
   /opt/cni/bin    at ` + install.Dir + `
+  /run            at ` + criconfig.RunDir + `, read-only, so that uninstall finds CRI-O's socket
 
 If Aether previously used other CNI directories, list them in ` + agent.FormerFolders + ` and mount
 the host's root directory at ` + agent.NodeRoot + `. Both commands then clean those directories:
@@ -58,15 +62,24 @@ the host's root directory at ` + agent.NodeRoot + `. Both commands then clean th
   ` + agent.FormerFolders + `='[{"conf":"/etc/cni/net.d","bin":"/opt/cni/bin"}]'
 `
 
+// aboutNoOp describes the no-op plugin to a user who runs it without a CNI command.
+const aboutNoOp = agent.PluginType + " (no-op): Aether was uninstalled. Delete this file once no CNI configuration refers to it. " +
+	"On CRI-O, also wait until all older Pods are gone, or they leak their IP addresses"
+
 // terminationLog is the file whose contents the kubelet copies into the Pod's status.
 const terminationLog = "/dev/termination-log"
 
 func main() {
-	if os.Getenv("CNI_COMMAND") != "" { // A container runtime is running this binary as a CNI plugin.
-		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, agent.PluginType+" (no-op): Aether was uninstalled, but a CNI configuration still refers to this plugin. Remove that entry, and then delete this file")
+	if runsAsPlugin() {
+		skel.PluginMainFuncs(plugin.StandIn(), cniversion.All, aboutNoOp)
 		return
 	}
 	os.Exit(start())
+}
+
+// runsAsPlugin reports whether a container runtime is running this binary, or a user is running its copy on a node.
+func runsAsPlugin() bool {
+	return os.Getenv("CNI_COMMAND") != "" || filepath.Base(os.Args[0]) == agent.PluginType
 }
 
 func start() int {
@@ -78,7 +91,7 @@ func start() int {
 
 	o := install.Options{
 		Plugin: install.Program, BinDir: install.Dir, ConfDir: conflist.Dir, StandIn: executable,
-		Former: os.Getenv(agent.FormerFolders), Root: agent.NodeRoot,
+		Former: os.Getenv(agent.FormerFolders), Root: agent.NodeRoot, Runtimes: criconfig.RunDir,
 	}
 
 	var leftovers strings.Builder

@@ -20,6 +20,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"testing"
 
@@ -31,7 +32,7 @@ import (
 
 // TestMain lets the test binary run as the CNI plugin, as the installed binary can.
 func TestMain(m *testing.M) {
-	if os.Getenv("CNI_COMMAND") != "" {
+	if runsAsPlugin() {
 		main()
 		return
 	}
@@ -68,6 +69,16 @@ func TestUninstallLetsPodsStartIfAConfigStillNamesThePlugin(t *testing.T) {
 	g.Expect(fmt.Sprint(result)).To(ContainSubstring("10.0.0.2"))
 	g.Expect(runtime.CheckNetworkList(t.Context(), list, pod)).To(Succeed())
 	g.Expect(runtime.DelNetworkList(t.Context(), list, pod)).To(Succeed())
+}
+
+func TestNoOpPluginTellsAUserWhenToDeleteIt(t *testing.T) {
+	g := NewWithT(t)
+	program, err := os.Executable()
+	g.Expect(err).NotTo(HaveOccurred())
+
+	byHand := exec.CommandContext(t.Context(), program, "-test.run=^$") // The flag prevents a recursion if the copy runs the tests.
+	byHand.Args[0] = "/opt/cni/bin/aether-cni"
+	g.Expect(byHand.CombinedOutput()).To(ContainSubstring("On CRI-O, also wait until all older Pods are gone"))
 }
 
 func TestRunExecutesCommandsAndRejectsInvalidArguments(t *testing.T) {

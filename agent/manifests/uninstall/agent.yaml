@@ -14,6 +14,16 @@ spec:
       initContainers:
       - name: cni-install
         args: [uninstall]
+        # On a node with CRI-O's socket, the uninstall leaves a no-op plugin. The agent has the same mount.
+        volumeMounts:
+        - name: runtimes
+          mountPath: /host/run
+          mountPropagation: HostToContainer
+          readOnly: true
       containers:
       - name: aether-agent
         args: [--cni-conflist-reassert=false]
+      # This entry merges with the base's volume. If a patch has removed that volume, the entry defaults to an
+      # emptyDir, so that the DaemonSet stays valid.
+      volumes:
+      - name: runtimes

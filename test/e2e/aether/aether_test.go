@@ -216,6 +216,33 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		startAttachedPod(two)
 	})
 
+	It("leaves a no-op plugin on CRI-O, so that an older Pod releases its address, and installs over it", expectations.Periodic, func() {
+		install := func() {
+			Expect(aether.Apply(ctx, manifests.Base)).To(Succeed())
+			Eventually(rolledOut).Should(Succeed())
+			startAttachedPod(one)
+		}
+		install()
+		crio := addCRIO(one)
+		crio("older")
+
+		By("uninstalling")
+		Expect(aether.Apply(ctx, manifests.Uninstall)).To(Succeed())
+		Eventually(rolledOut).Should(Succeed())
+		Expect(one.Path(entry)).NotTo(BeAnExistingFile())
+		Expect(os.ReadFile(one.Path(conflist))).NotTo(ContainSubstring(agent.PluginType))
+		Expect(two.Path(plugin)).NotTo(BeAnExistingFile(), "this node has only containerd")
+
+		By("deleting the older Pod")
+		Expect(addressOwners(one)).To(ContainElement("older"))
+		crio("delete older")
+		Expect(addressOwners(one)).NotTo(ContainElement("older"))
+		Expect(one.Run(ctx, plugin)).To(HavePrefix(agent.PluginType + " (no-op)"))
+
+		By("installing again")
+		install()
+	})
+
 	It("leaves no files on the nodes after an uninstall, and Pods still start", expectations.Periodic, func() {
 		for _, n := range []*nodes.Node{one, two} {
 			for _, file := range []string{entry, plugin} {

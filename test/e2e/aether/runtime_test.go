@@ -20,6 +20,9 @@ package aether_test
 
 import (
 	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -28,6 +31,7 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
@@ -65,4 +69,35 @@ func networkReady(n *nodes.Node) bool {
 		}
 	}
 	return false
+}
+
+// addCRIO gives a node CRI-O's socket and the stand-in for CRI-O, until the spec ends. The kubelet keeps using
+// containerd. The result passes one line to the stand-in, which calls the node's CNI plugins as CRI-O does.
+func addCRIO(n *nodes.Node) (crio func(line string)) {
+	GinkgoHelper()
+	runtimes, err := binaries.EnsureRuntimes(ctx, GinkgoWriter)
+	Expect(err).NotTo(HaveOccurred())
+	standIn, err := os.ReadFile(filepath.Join(runtimes, "crio"))
+	Expect(err).NotTo(HaveOccurred())
+
+	const dir = "/run/crio/"
+	Expect(os.Mkdir(n.Path(dir), 0o755)).To(Succeed())
+	DeferCleanup(os.RemoveAll, n.Path(dir))
+	Expect(syscall.Mknod(n.Path(dir+"crio.sock"), syscall.S_IFSOCK|0o600, 0)).To(Succeed())
+	Expect(os.WriteFile(n.Path(dir+"crio"), standIn, 0o755)).To(Succeed())
+
+	return func(line string) {
+		GinkgoHelper()
+		// The stand-in configures its own network namespace, which plugins reject without CNI_NETNS_OVERRIDE.
+		Expect(n.RunWithInput(ctx, strings.NewReader(line), "env", "CNI_NETNS_OVERRIDE=1", "unshare", "--net",
+			dir+"crio", "", confDir, dir+"cache", filepath.Dir(plugin))).Error().NotTo(HaveOccurred())
+	}
+}
+
+// addressOwners returns the IDs of the sandboxes that have an IP address in flannel's network on a node.
+func addressOwners(n *nodes.Node) []string {
+	GinkgoHelper()
+	owners, err := n.Run(ctx, "sh", "-c", "head --quiet --lines=1 /var/lib/cni/networks/cbr0/[0-9]*")
+	Expect(err).NotTo(HaveOccurred())
+	return strings.Fields(owners)
 }
