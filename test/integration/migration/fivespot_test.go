@@ -61,7 +61,7 @@ func applyTemplate(name, version string) {
 	shell("kubectl apply -f - <<'END'" + manifests.String() + "END")
 }
 
-// installFiveSpot replaces this provider's API with the given version of 5-Spot's.
+// installFiveSpot replaces this provider's API with the given version of FINOS 5-Spot's.
 func installFiveSpot(version string) {
 	GinkgoHelper()
 	for _, policy := range config.AdmissionPolicy() {
@@ -79,7 +79,7 @@ func installFiveSpot(version string) {
 	applyTemplate("installation", version)
 }
 
-// runFiveSpotMachine creates a ScheduledMachine, and writes what 5-Spot's controller would write in its window.
+// runFiveSpotMachine creates a ScheduledMachine, and writes what FINOS 5-Spot's controller would write in its window.
 func runFiveSpotMachine(version string) *clusterv1.Machine {
 	GinkgoHelper()
 	applyTemplate("scheduledmachine", version)

@@ -50,7 +50,7 @@ var (
 	programs, workDir, kubeconfig string
 )
 
-func TestMigration(t *testing.T) { expectations.Run(t, "Migration from 5-Spot") }
+func TestMigration(t *testing.T) { expectations.Run(t, "Migration from FINOS 5-Spot") }
 
 var _ = BeforeSuite(func() {
 	// Do not share the cluster. After a CRD changes, the garbage collector takes up to 30 seconds to discover it.
