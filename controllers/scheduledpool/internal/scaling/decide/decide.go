@@ -120,7 +120,7 @@ func (o *Observed) unschedule(d Step, replicasPin *ownership.Pin) Step {
 	case len(o.Sources) > 0 && o.Pool.IsControlPlane():
 		d.Condition = ReplicasScheduled(metav1.ConditionFalse, sizing.ControlPlanePoolReason, pool.DescribeControlPlanes(o.Pool))
 	case len(o.Sources) > 0:
-		d.Condition = notScaling(v1alpha1.DisabledReason, "enabled is false in "+o.Sources[0].String())
+		d.Condition = notScaling(v1alpha1.DisabledReason, o.Sources[0].String()+": "+o.Sources[0].State.Message)
 	}
 
 	if replicasPin != nil {

@@ -71,7 +71,7 @@ func TestDecideFollowsTheVariable(t *testing.T) {
 		},
 		{
 			name: "disabled and invalid: the annotation is cleared", variable: `{"enabled":false,` + OfficeHours + `}`, before: since, now: Noon,
-			replicas: 3, reason: v1alpha1.DisabledReason, message: "enabled is false",
+			replicas: 3, reason: v1alpha1.DisabledReason, message: "enabled is false: the variable does not scale the pool",
 		},
 		{
 			name: "pinned, and Cluster API has written the replicas", variable: `{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`, pinned: ptr.To[int32](3), before: since, now: Noon,
