@@ -100,6 +100,9 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 			options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
 		"a kept Machine that has joined with the taints of a pool": {objects: objects{sm, parse(machine.DeepCopy(), `{spec: `+pendingInTaints+`}`)},
 			options: Options{KeepMachines: true}},
+		"a held Node whose pool no longer has the pending taint": {
+			objects: objects{sm, parse(machine.DeepCopy(), `{status: {conditions: [{type: NodeHeld, status: "True"}]}}`), heldNode},
+			options: Options{KeepMachines: true}, want: "Machine default/desk is starting"},
 		"a readiness gate":                    {objects: objects{with(deployment("a", 0), environment.ReadyOnceUngated)}, want: "MachineDeployment default/a depends on the condition NodeGated"},
 		"a health check":                      {objects: objects{parse(&clusterv1.MachineHealthCheck{ObjectMeta: named("a")}, `{spec: {checks: {unhealthyMachineConditions: [{type: NodeTainted}]}}}`)}, want: "MachineHealthCheck default/a depends"},
 		"the runtime extension":               {objects: objects{class(`{patches: [{external: {discoverVariablesExtension: discover-variables.5spot}}]}`)}, want: "uses the runtime extension"},

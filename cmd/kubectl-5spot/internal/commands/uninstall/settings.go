@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -88,7 +89,7 @@ func (p *plan) findSettings() (blockers []string) {
 		if p.givenUp.Has(clusterOf(o)) || isTerminating(o) || !p.affectsNewNodes(o) {
 			continue
 		}
-		values := stringsIn(specOf(o))
+		values := valuesOf(o)
 		for _, s := range settings {
 			if !slices.ContainsFunc(values, s.value.MatchString) {
 				continue
@@ -97,7 +98,8 @@ func (p *plan) findSettings() (blockers []string) {
 			blocker := describe(o) + " " + s.problem
 			machine := p.machineOwning(o)
 			if machine != nil {
-				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint, or delete the Machine"
+				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint. " +
+					"If the taint stays, remove it from the Node, or delete the Machine"
 			}
 			if !slices.Contains(blockers, blocker) {
 				blockers = append(blockers, blocker)
@@ -148,17 +150,31 @@ func (f *fleet) machineOwning(o client.Object) *clusterv1.Machine {
 	return nil
 }
 
-// specOf returns the part of an object's spec that can configure a new Node or Machine.
-func specOf(o client.Object) any {
-	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(o) // The object was decoded from JSON.
-	switch o.(type) {
-	case *clusterv1.ClusterClass:
-		unstructured.RemoveNestedField(content, "spec", "variables") // Their descriptions name taints.
-	case *clusterv1.Machine:
-		ofMachine, _, _ := unstructured.NestedFieldNoCopy(content, "spec", "taints")
-		return ofMachine
+// valuesOf returns the strings of an object that can configure a new Node or Machine.
+func valuesOf(o client.Object) []string {
+	machine, isMachine := o.(*clusterv1.Machine)
+	if isMachine {
+		return taintKeysOf(machine)
 	}
-	return content["spec"]
+
+	content, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(o) // The object was decoded from JSON.
+	_, isClass := o.(*clusterv1.ClusterClass)
+	if isClass {
+		unstructured.RemoveNestedField(content, "spec", "variables") // Their descriptions name taints.
+	}
+	return stringsIn(content["spec"])
+}
+
+// taintKeysOf returns the keys of the taints that Cluster API gives the Node of a Machine. A held Node still waits for its
+// declared taints after a user has removed the pending taint from the pool, and thereby from the Machine.
+func taintKeysOf(machine *clusterv1.Machine) (keys []string) {
+	for _, taint := range machine.Spec.Taints {
+		keys = append(keys, taint.Key)
+	}
+	if conditions.IsTrue(machine, v1alpha1.NodeHeldCondition) {
+		keys = append(keys, v1alpha1.PendingTaint)
+	}
+	return keys
 }
 
 // stringsIn returns all strings in a JSON value.
