@@ -34,6 +34,9 @@ import (
 // Advice is the sentence for a spec of which [IsMissing] is true.
 const Advice = "Pending Pods can start on the next Node before its NoSchedule taints are applied: set spec.holdUntilTainted to true."
 
+// CopiedPromise is the sentence for a spec of which [IsCopied] is true.
+const CopiedPromise = "The pool's taint " + v1alpha1.PendingTaint + " keeps Pods off the Node only until it has all declared taints."
+
 // IsMissing reports whether a Node with these taints needs holdUntilTainted, and the spec does not set it.
 func IsMissing(spec v1alpha1.ScheduledMachineSpec, taints []v1alpha1.NodeTaint) bool {
 	isNoSchedule := func(t v1alpha1.NodeTaint) bool { return corev1.TaintEffect(t.Effect) == corev1.TaintEffectNoSchedule }

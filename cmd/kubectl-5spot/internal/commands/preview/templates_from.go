@@ -142,6 +142,7 @@ func (p fromPool) addTo(result *preview.Preview) {
 	switch {
 	case p.copiesHold:
 		result.Taints = slices.DeleteFunc(result.Taints, func(t explain.Taint) bool { return t == advice })
+		result.Taints = append(result.Taints, explain.Taint{Text: hold.CopiedPromise})
 	case p.lacksHold && !slices.Contains(result.Taints, advice):
 		result.Taints = append(result.Taints, advice)
 	}
