@@ -20,6 +20,7 @@ import (
 	"bufio"
 	"cmp"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -32,6 +33,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/rerun"
 )
+
+var errNothingRan = errors.New("no test has run: check the patterns in GOTEST_ARGS, and that the target runs the tests in PACKAGES")
 
 // event is a line of go test -json output. See `go doc test2json`.
 type event struct {
@@ -53,6 +56,8 @@ type progress struct {
 	quiet  bool
 	// tests counts the top-level Go tests that ran, and specs the Ginkgo specs.
 	tests, specs int
+	// suites counts the Go tests that only run specs.
+	suites int
 }
 
 // report prints a line for each finished package, and a status line if nothing was printed since the last tick. If
@@ -133,6 +138,7 @@ func (p *progress) count(e event) {
 	if match := specsRan.FindStringSubmatch(e.Output); match != nil {
 		specs, _ := strconv.Atoi(match[1]) // The pattern matches only digits.
 		p.specs += specs
+		p.suites++
 	}
 }
 
@@ -227,8 +233,13 @@ func (p *progress) printSlowest() {
 func (p *progress) end() error {
 	p.printf("ran %d Go tests and %d Ginkgo specs in %s", p.tests, p.specs, time.Since(p.started).Round(time.Second))
 	p.printSlowest()
-	if len(p.failed) == 0 {
+
+	switch {
+	case len(p.failed) > 0:
+		return fmt.Errorf("\n=== failed\n%s", strings.Join(p.failed, "\n\n"))
+	case p.tests == p.suites && p.specs == 0:
+		return errNothingRan
+	default:
 		return nil
 	}
-	return fmt.Errorf("\n=== failed\n%s", strings.Join(p.failed, "\n\n"))
 }

@@ -63,6 +63,13 @@ func TestReportCountsTheTestsAndSpecsThatRan(t *testing.T) {
 	g.Expect(out.String()).To(HavePrefix("ran 2 Go tests and 15 Ginkgo specs in "))
 }
 
+func TestReportNoticesAFocusThatMatchesNoSpec(t *testing.T) {
+	NewWithT(t).Expect(report(strings.NewReader(`{"Action":"output","Package":"m/a","Test":"TestA","Output":"Ran 0 of 30 Specs in 0.001 seconds\n"}
+{"Action":"pass","Package":"m/a","Test":"TestA"}
+{"Action":"pass","Package":"m/a"}
+`), &strings.Builder{}, nil, nil)).To(MatchError(errNothingRan))
+}
+
 func TestExcerptKeepsTheStartAndEndOfALongFailure(t *testing.T) {
 	g := NewWithT(t)
 	for _, beginning := range []string{"    a_test.go:7: \nExpected <len:40>\n", "panic: nil map\n"} {
@@ -78,6 +85,7 @@ func TestReportListsTheFiveSlowestPackages(t *testing.T) {
 	g := NewWithT(t)
 	var events, out strings.Builder
 	for _, seconds := range []int{3, 1, 6, 2, 5, 4} {
+		fmt.Fprintf(&events, `{"Action":"pass","Package":"m/p%d","Test":"TestA"}`+"\n", seconds)
 		fmt.Fprintf(&events, `{"Action":"pass","Package":"m/p%d","Elapsed":%[1]d}`+"\n", seconds)
 	}
 	g.Expect(report(strings.NewReader(events.String()), &out, nil, nil)).To(Succeed())
