@@ -158,7 +158,8 @@ var _ = Describe("A watch that is decoded in one pass", func() {
 		Expect(eventsUntil(ctx, watch.Deleted, options, unreadableForClientGo, kind)).To(Equal(want))
 	})
 
-	It("has client-go's initial events and bookmark", func(ctx context.Context) {
+	// Initial events need a newer etcd than the one from conda-forge, and only the periodic tests always use the pinned one.
+	It("has client-go's initial events and bookmark", expectations.Periodic, func(ctx context.Context) {
 		options := metav1.ListOptions{SendInitialEvents: new(true), ResourceVersionMatch: metav1.ResourceVersionMatchNotOlderThan}
 		want := eventsUntil(ctx, watch.Bookmark, options, unchanged)
 		got := eventsUntil(ctx, watch.Bookmark, options, unreadableForClientGo, kind)
