@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
@@ -86,7 +87,14 @@ func TestReadmeInstallsOnClusterWithAnotherCoreVersion(t *testing.T) {
 	}, site.Env...)
 	out, err := cmd.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
-	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(policy.Commands[0].Line)[1:]...)
+
+	applyLine := policy.Commands[0].Line
+	isBeta, err := environment.HasBetaMutatingPolicies(management)
+	g.Expect(err).NotTo(HaveOccurred())
+	if isBeta { // The page names this file for Kubernetes 1.34 and 1.35.
+		applyLine = strings.Replace(applyLine, release.TakeOverFile, release.TakeOverBetaFile, 1)
+	}
+	apply := exec.CommandContext(ctx, bin.Path(binaries.Kubectl), strings.Fields(applyLine)[1:]...)
 	apply.Dir, apply.Env = cmd.Dir, cmd.Env
 	out, err = apply.CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), string(out))
@@ -139,7 +147,7 @@ func expectUpgradeNeedsTheDocumentedConfiguration(g Gomega, root string, run fun
 func startManagementCluster(t *testing.T, core release.ClusterAPI) (*controlplane.ControlPlane, client.Client, string) {
 	t.Helper()
 	g, ctx := NewWithT(t), context.WithoutCancel(t.Context()) // The cleanup functions stop the servers.
-	cluster, err := controlplane.Start(ctx, controlplane.Options{Name: "management", Out: t.Output()})
+	cluster, err := controlplane.Start(ctx, controlplane.Options{Name: "management", MutatingPolicies: true, Out: t.Output()})
 	g.Expect(err).NotTo(HaveOccurred())
 	t.Cleanup(func() { g.Expect(cluster.Stop()).To(Succeed()) })
 	stopIssuer, err := issuer.Start(ctx, cluster)

@@ -20,6 +20,7 @@ package takeover_test
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -28,7 +29,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/policyfiles"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -61,8 +61,13 @@ func useFirstPolicy() {
 	}
 	sources := filepath.Join(GinkgoT().TempDir(), "sources")
 	Expect(released.Unpack(ctx, firstPolicyRelease, sources)).To(Succeed())
+	manifest, err := env.TakeOverManifestIn(sources)
+	Expect(err).NotTo(HaveOccurred())
+	file := filepath.Join(sources, "served-policy.yaml")
+	Expect(os.WriteFile(file, manifest, 0o600)).To(Succeed())
+
 	DeferCleanup(replacePolicy, func() { Expect(env.InstallTakeOverPolicy(ctx)).To(Succeed()) })
-	replacePolicy(func() { kubectl("create", "-f", filepath.Join(sources, policyfiles.TakeOverSource)) })
+	replacePolicy(func() { kubectl("create", "-f", file) })
 }
 
 // limitReplicas installs a platform's own policy, which allows at most 2 replicas, for one spec.

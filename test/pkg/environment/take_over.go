@@ -40,22 +40,37 @@ var ErrNoMutatingPolicies = errors.New("the management cluster has no MutatingAd
 // TakeOverManifest returns the manifest of the admission policies for takeOver, in the API version that the management
 // cluster serves.
 func (e *Environment) TakeOverManifest() ([]byte, error) {
-	mapping, err := e.Client.RESTMapper().RESTMapping(schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicy"})
-	if meta.IsNoMatchError(err) {
-		return nil, ErrNoMutatingPolicies
-	}
-	if err != nil {
-		return nil, err
-	}
 	root, err := binaries.Repository()
 	if err != nil {
 		return nil, err
 	}
+	return e.TakeOverManifestIn(root)
+}
+
+// TakeOverManifestIn is like [Environment.TakeOverManifest], for the sources in a directory, such as those of a release.
+func (e *Environment) TakeOverManifestIn(root string) ([]byte, error) {
+	isBeta, err := HasBetaMutatingPolicies(e.Client)
+	if err != nil {
+		return nil, err
+	}
+
 	manifest, err := os.ReadFile(filepath.Join(root, policyfiles.TakeOverSource))
-	if mapping.GroupVersionKind.Version != "v1" {
+	if isBeta {
 		manifest = policyfiles.ForBetaAPI(manifest)
 	}
 	return manifest, err
+}
+
+// HasBetaMutatingPolicies reports whether an API server serves mutating policies only as v1beta1.
+func HasBetaMutatingPolicies(c client.Client) (bool, error) {
+	mapping, err := c.RESTMapper().RESTMapping(schema.GroupKind{Group: "admissionregistration.k8s.io", Kind: "MutatingAdmissionPolicy"})
+	if meta.IsNoMatchError(err) {
+		return false, ErrNoMutatingPolicies
+	}
+	if err != nil {
+		return false, err
+	}
+	return mapping.GroupVersionKind.Version != "v1", nil
 }
 
 // InstallTakeOverPolicy creates the policies for takeOver. They take effect a moment later.
