@@ -29,6 +29,12 @@ import (
 // AetherDaemonSet is the DaemonSet of Aether's agent in a workload cluster.
 var AetherDaemonSet = types.NamespacedName{Namespace: names.Namespace, Name: names.Agent}
 
+// AetherAgent holds Aether's DaemonSet and the Pods of its namespace on one Node.
+type AetherAgent struct {
+	DaemonSet appsv1.DaemonSet
+	Pods      corev1.PodList
+}
+
 // NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
 // that is older than the Node may have an outdated Ready status. The manager calls it to add Aether's taint in the
 // write that ends holdUntilTainted, and to check whether a Machine's Node still waits for Aether.

@@ -18,60 +18,24 @@ package nodes
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
-
-// aetherAgent holds Aether's DaemonSet and the Pods of its namespace on one Node.
-type aetherAgent struct {
-	daemonSet appsv1.DaemonSet
-	pods      corev1.PodList
-}
 
 // readAether reads the state of Aether's agent on a held Node.
 func (d *Declaration) readAether(ctx context.Context, live client.Reader, node *corev1.Node) (err error) {
 	if taints.IsHeld(node) {
-		d.aether, err = readAetherAgent(ctx, live, node)
+		d.aether, err = workload.ReadAetherAgent(ctx, live, node)
 	}
 	return err
-}
-
-// AwaitsAether reports whether a Node has joined since Aether was installed, and lacks a Ready agent that it should run.
-func AwaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (bool, error) {
-	agent, err := readAetherAgent(ctx, live, node)
-	if agent == nil {
-		return false, err
-	}
-	joinedEarlier := node.CreationTimestamp.Before(&agent.daemonSet.CreationTimestamp)
-	return !joinedEarlier && gate.NeedsAetherTaint(&agent.daemonSet, agent.pods.Items, node), nil
-}
-
-// readAetherAgent reads Aether's DaemonSet and the Pods of its namespace on a Node. It returns nil if Aether is not
-// installed. A kubeconfig that may not read the DaemonSet cannot have installed it.
-func readAetherAgent(ctx context.Context, live client.Reader, node *corev1.Node) (*aetherAgent, error) {
-	agent := &aetherAgent{}
-	err := live.Get(ctx, gate.AetherDaemonSet, &agent.daemonSet)
-	if apierrors.IsNotFound(err) || apierrors.IsForbidden(err) {
-		return nil, nil
-	}
-
-	if err == nil {
-		err = live.List(ctx, &agent.pods, client.InNamespace(agent.daemonSet.Namespace), client.MatchingFields{"spec.nodeName": node.Name})
-	}
-	if err != nil {
-		return nil, fmt.Errorf("checking whether Node %s must wait for Aether: %w", node.Name, err)
-	}
-	return agent, nil
 }
 
 // withAetherTaint adds Aether's startup taint to a plan that removes the holdUntilTainted startup taint before the
@@ -88,7 +52,7 @@ func (d *Declaration) withAetherTaint(node *corev1.Node, plan taints.Plan) taint
 	after.Annotations = map[string]string{v1alpha1.AppliedTaintsAnnotation: taints.EncodeRecord(plan.Owned)}
 
 	endsHold := !taints.IsHeld(&after)
-	if endsHold && gate.NeedsAetherTaint(&d.aether.daemonSet, d.aether.pods.Items, &after) {
+	if endsHold && gate.NeedsAetherTaint(&d.aether.DaemonSet, d.aether.Pods.Items, &after) {
 		gate.Aether.AddTaint(time.Now())(&after)
 		plan.Taints = after.Spec.Taints
 	}

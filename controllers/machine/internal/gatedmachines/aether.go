@@ -26,7 +26,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -74,8 +73,18 @@ func aetherVerdict(ctx context.Context, live client.Reader, machine *clusterv1.M
 		return gate.Verdict{Standing: gate.Pending, Message: "The Node is being initialized"}, nil
 	}
 
-	if waiting, err := nodes.AwaitsAether(ctx, live, node); waiting || err != nil {
+	if waiting, err := awaitsAether(ctx, live, node); waiting || err != nil {
 		return pending, err
 	}
 	return gate.Verdict{Standing: gate.Passed}, nil
+}
+
+// awaitsAether reports whether a Node has joined since Aether was installed, and lacks a Ready agent that it should run.
+func awaitsAether(ctx context.Context, live client.Reader, node *corev1.Node) (bool, error) {
+	agent, err := workload.ReadAetherAgent(ctx, live, node)
+	if agent == nil {
+		return false, err
+	}
+	joinedEarlier := node.CreationTimestamp.Before(&agent.DaemonSet.CreationTimestamp)
+	return !joinedEarlier && gate.NeedsAetherTaint(&agent.DaemonSet, agent.Pods.Items, node), nil
 }
