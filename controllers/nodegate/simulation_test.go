@@ -147,7 +147,7 @@ func (s *simulation) settle() {
 	s.t.Fatal("the manager reconciles in an endless loop")
 }
 
-// endHold makes the decisions that nodes.Keeper makes for a held Node.
+// endHold makes the decisions that nodes.Reconcile makes for a held Node.
 func (s *simulation) endHold(node *corev1.Node) {
 	if !taints.IsHeld(node) || !util.IsNodeReady(node) || len(s.manager.pendingGates(s.gates, s.cluster, node)) > 0 {
 		return

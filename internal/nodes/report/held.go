@@ -1,0 +1,115 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// HoldWarningAfter is how long a Node may have the pending taint before that is reported as a problem. A new Node needs
+// some time to pull the images of its CNI and become Ready.
+const HoldWarningAfter = 5 * time.Minute
+
+// heldChange is the change of the condition NodeHeld. The zero value keeps the last condition.
+type heldChange struct {
+	set    *metav1.Condition
+	remove bool
+	// untilWarning is the time until the hold has lasted too long, or zero.
+	untilWarning time.Duration
+}
+
+// nodeHeld returns the change of the condition NodeHeld. The first case that matches wins.
+func nodeHeld(in decide.Input, o Outcome, r Report, now time.Time) heldChange {
+	wasHeld := conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition)
+	node := o.checkedNode()
+	isHeld := node != nil && taints.IsHeld(node)
+	// A Node that the status already refers to may have joined before holdUntilTainted was set.
+	isNewAndNotHeld := r.NeverHeld && !in.IsReported(o.First.Node)
+
+	switch {
+	case isHeld || o.Last.HasUnlinkedNode:
+		return held(in, holdCause(in, o.Last, r), now)
+	case o.Last.State == decide.Missing:
+		return heldChange{remove: true}
+	case in.HoldUntilTainted && isNewAndNotHeld:
+		return heldChange{set: missedHold(in, o.First.Node)}
+	case wasHeld && !r.Seen: // A Node that could not be read is assumed to be unchanged.
+		return held(in, holdCause(in, o.Last, r), now)
+	case wasHeld || !in.HoldUntilTainted:
+		return heldChange{remove: true}
+	case r.Seen: // An earlier PendingTaintMissing still applies, so it gets the current observedGeneration.
+		return heldChange{set: conditions.Get(in.Object, v1alpha1.NodeHeldCondition).DeepCopy()}
+	default:
+		return heldChange{}
+	}
+}
+
+// held reports that the pending taint keeps Pods off the Node. The time is counted from the condition's
+// lastTransitionTime, so a manager restart does not reset it. [lastCause] needs the cause to follow exactly one sentence.
+func held(in decide.Input, cause string, now time.Time) heldChange {
+	remaining := HoldWarningAfter
+	if conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition) {
+		remaining -= now.Sub(conditions.GetLastTransitionTime(in.Object, v1alpha1.NodeHeldCondition).Time)
+	}
+
+	if remaining > 0 {
+		message := fmt.Sprintf("The taint %s keeps Pods off the Node until its declared taints are applied. %s", v1alpha1.PendingTaint, cause)
+		return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.WaitingForTaintsReason, message), untilWarning: remaining}
+	}
+
+	message := fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, HoldWarningAfter.Minutes(), cause)
+	return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason, message)}
+}
+
+// holdCause explains why the pending taint has not been removed. The first case that matches wins.
+func holdCause(in decide.Input, d decide.Decision, r Report) string {
+	tainted := cmp.Or(r.tainted, conditions.Get(in.Object, v1alpha1.NodeTaintedCondition), &metav1.Condition{})
+	wasHeld := conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition)
+
+	switch {
+	case tainted.Reason == v1alpha1.NodeNotReadyReason:
+		return tainted.Message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the startup taint"
+	case tainted.Reason != v1alpha1.TaintsAppliedReason: // NodeTainted already explains why a declared taint is missing.
+		return tainted.Message
+	case !r.Seen: // Only the Node shows what it waits for.
+		return lastCause(in)
+	case in.Closing: // The other causes no longer matter.
+		return decide.ShuttingDown
+	case d.Hold.Cause != "":
+		return d.Hold.Cause
+	case d.State == decide.Due && wasHeld: // The write has failed, and the next one may end the hold.
+		return lastCause(in)
+	default:
+		return "Check that the Machine's spec.taints does not list the startup taint with propagation Always, which prevents its removal"
+	}
+}
+
+// lastCause returns the cause in the last message of NodeHeld.
+func lastCause(in decide.Input) string {
+	_, cause, _ := strings.Cut(conditions.GetMessage(in.Object, v1alpha1.NodeHeldCondition), ". ")
+	return cause
+}
