@@ -28,17 +28,17 @@ import (
 // Hold explains why the pending taint stays even if the Node gets all declared taints. The zero value lets the plan
 // remove that taint.
 type Hold struct {
-	// Cause ends the message of NodeHeld.
+	// Cause keeps the pending taint unless it is empty. NodeHeld shows it, unless the Node has a more urgent problem.
 	Cause string
-	// NeedsPolling is true if a reason for the hold can end without a watch event.
+	// NeedsPolling is true if a reason for the hold may end without a watch event.
 	NeedsPolling bool
 }
 
-// ShuttingDown is the cause of a hold that lasts until the closing taint replaces the pending taint.
+// ShuttingDown is the cause that NodeHeld shows while the Node must accept no new Pods.
 const ShuttingDown = "The Machine is shutting down, and its Node accepts no new Pods"
 
-// whyHeld lists every reason to keep the pending taint on a Node. A reason keeps the taint, explains it in NodeHeld and
-// chooses the requeue, so a new reason needs only a new entry here. If several apply, users see the first.
+// whyHeld lists the reasons to keep the pending taint on a Node that could otherwise be released. If several apply, users
+// see the first. A new reason needs only a call of [Hold.add] here.
 func whyHeld(in Input, s Snapshot) (h Hold) {
 	if !taints.IsHeld(s.Node) {
 		return h
@@ -49,7 +49,7 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	_, isClosed := taints.Closed(s.Node, v1alpha1.ClosingTaint)
-	if in.Closing && !isClosed {
+	if in.Closing && !isClosed { // The closing taint must replace the pending taint without a gap.
 		h.addWatched(ShuttingDown)
 	}
 
@@ -58,7 +58,7 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	if s.GatesProblem != "" {
-		h.addPolled("It also stays because " + s.GatesProblem)
+		h.add("It also stays because " + s.GatesProblem)
 	}
 
 	if taints.AwaitsClusterAPI(s.Node) && len(in.Machine.Spec.Taints) > 0 {
@@ -66,17 +66,18 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	if len(s.PendingGates) > 0 { // A gate that turns out to be satisfied does not write the Node.
-		h.addPolled(fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(s.PendingGates, ", ")))
+		h.add(fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(s.PendingGates, ", ")))
 	}
 	return h
 }
 
-// addWatched adds a reason whose end causes a reconcile. nodeChanged in package workload and MachineChanged in package
-// index list the changes of a Node and of a Machine that cause one.
-func (h *Hold) addWatched(cause string) { h.Cause = cmp.Or(h.Cause, cause) }
-
-// addPolled adds a reason whose end causes no reconcile.
-func (h *Hold) addPolled(cause string) {
+// add adds a reason. It keeps the taint, explains it in NodeHeld, and has the Node checked every second, so the hold ends
+// promptly whatever the reason depends on.
+func (h *Hold) add(cause string) {
 	h.addWatched(cause)
 	h.NeedsPolling = true
 }
+
+// addWatched is like add, but without polling. Use it only if an existing watch already reports the end of the reason.
+// The watch of Nodes ignores most changes, such as those of labels: see nodeChanged in internal/workload/nodes.go.
+func (h *Hold) addWatched(cause string) { h.Cause = cmp.Or(h.Cause, cause) }
