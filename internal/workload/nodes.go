@@ -153,7 +153,7 @@ func Readiness(node *corev1.Node) corev1.ConditionStatus {
 }
 
 // nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
-// ownership annotations, or that can end its hold. It filters out kubelet heartbeats.
+// ownership annotations, or that end its wait for Cluster API. It filters out kubelet heartbeats.
 func nodeChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before := e.ObjectOld.(*corev1.Node)

@@ -46,7 +46,7 @@ func requeueAfter(in decide.Input, o Outcome, r Report, now time.Time) time.Dura
 	}
 
 	delays = append(delays, requeue.After(now, o.Last.Contest.ChangesAt))
-	if o.First.Hold.NeedsPolling {
+	if o.First.Hold.NeedsPolling || o.Last.Hold.NeedsPolling { // The read after a conflict can show a new reason.
 		delays = append(delays, holdPollInterval)
 	}
 	return shortest(delays)

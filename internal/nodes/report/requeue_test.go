@@ -38,6 +38,7 @@ func TestOfRequeuesWhenTheReportCanChangeWithoutAnEvent(t *testing.T) {
 		"nothing is pending":              {func(*decide.Input) {}, report.Outcome{Result: done}, 0},
 		"the cluster is busy":             {func(*decide.Input) {}, report.Outcome{Result: busy}, busy.RetryAfter},
 		"a hold needs polling":            {func(*decide.Input) {}, report.Outcome{First: polled, Result: busy}, time.Second},
+		"the second read shows that hold": {func(*decide.Input) {}, report.Outcome{Last: polled, Result: done}, time.Second},
 		"a backoff ends":                  {func(*decide.Input) {}, report.Outcome{Last: contested, Result: done}, 4 * time.Second},
 		"an error replaces both":          {func(*decide.Input) {}, report.Outcome{First: polled, Last: contested, Result: refused}, 0},
 		"an error keeps the next recheck": {func(in *decide.Input) { in.RecheckAfter = time.Hour }, report.Outcome{Result: refused}, time.Hour},
