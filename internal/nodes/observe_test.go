@@ -37,6 +37,7 @@ import (
 func TestReconcileReportsAHeldNodeWithoutAProviderID(t *testing.T) {
 	g := NewWithT(t)
 	in := fixtures.Input()
+	in.Object = in.Machine // The Machine of a pool has the conditions itself.
 	in.HoldUntilTainted = true
 	node := fixtures.HeldNode()
 	node.Name = in.Machine.Name

@@ -131,6 +131,58 @@ func TestReconcileReportsNoCordonForANodeThatIsDeletedBeforeTheWrite(t *testing.
 	g.Expect(conditions.GetMessage(in.Object, v1alpha1.NodeTaintedCondition)).To(Equal("Node a was deleted"))
 }
 
+func TestReconcileRemembersAContestedTaintUntilItsRemovalsEnd(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		in := fixtures.Input()
+		remote := fake.NewClientBuilder().WithObjects(fixtures.ReadyNode()).Build()
+		k := newKeeper(remote)
+		run := func() time.Duration {
+			r, err := reconcileAndStore(t, k, in)
+			g.Expect(err).NotTo(HaveOccurred())
+			return r.RequeueAfter
+		}
+		removeTaint := func() {
+			node := storedNode(t, remote)
+			fixtures.RemoveTaint(node, "workload")
+			g.Expect(remote.Update(t.Context(), node)).To(Succeed())
+		}
+		conflict := func() string {
+			hasConflict := conditions.IsTrue(in.Object, v1alpha1.TaintOwnershipConflictCondition)
+			g.Expect(conditions.IsTrue(in.Object, v1alpha1.NodeTaintedCondition)).NotTo(Equal(hasConflict))
+			return conditions.GetMessage(in.Object, v1alpha1.TaintOwnershipConflictCondition)
+		}
+
+		run()
+		for range gate.ConflictThreshold {
+			g.Expect(conflict()).To(BeEmpty())
+			removeTaint()
+			run()
+		}
+		message := conflict()
+		g.Expect(message).To(ContainSubstring("keeps removing"))
+
+		for _, seconds := range []time.Duration{4, 8, 16, 32, 64, 128, 256, 300, 300} {
+			removeTaint()
+			g.Expect(run()).To(Equal(seconds * time.Second))
+			g.Expect(conflict()).To(Equal(message))
+
+			<-time.After(seconds * time.Second)
+			run()
+			g.Expect(fixtures.TaintKeys(storedNode(t, remote))).To(ConsistOf("workload"))
+			g.Expect(conflict()).To(Equal(message))
+		}
+
+		<-time.After(gate.ConflictMemory - time.Second)
+		g.Expect(run()).To(Equal(time.Second))
+		g.Expect(conflict()).To(Equal(message))
+
+		<-time.After(time.Second)
+		g.Expect(run()).To(BeZero())
+		g.Expect(conflict()).To(BeEmpty())
+	})
+}
+
 func TestReconcileReportsAConflictWithoutAWatchEventIfAWebhookStripsATaint(t *testing.T) {
 	for name, fields := range map[string][]string{
 		"only the taint":                {"spec.taints"},

@@ -84,8 +84,8 @@ func TestOfKeepsTheCauseOfAHoldUntilThereIsAnotherOne(t *testing.T) {
 		"the cluster is busy":                    {report.Outcome{Result: busy}, gateCause},
 		"the manager has restarted":              {report.Outcome{Result: notConnected}, gateCause},
 		"the cached objects are stale":           {report.Outcome{Last: unchecked, Result: done}, gateCause},
-		"the write that ends the hold must wait": {failedWrite(fixtures.Input(), released, busy), gateCause},
-		"that write is rejected":                 {failedWrite(fixtures.Input(), released, refused), refused.Message},
+		"the write that ends the hold must wait": {withoutWrite(fixtures.Input(), released, busy), gateCause},
+		"that write is rejected":                 {withoutWrite(fixtures.Input(), released, refused), refused.Message},
 		"the cluster is unreachable":             {report.Outcome{Result: unreachable}, unreachable.Message},
 	} {
 		for _, reason := range []string{v1alpha1.WaitingForTaintsReason, v1alpha1.NodeHeldTooLongReason} {

@@ -47,15 +47,15 @@ var (
 
 // succeeded returns the outcome of a reconcile without an error.
 func succeeded(in decide.Input, s decide.Snapshot) report.Outcome {
-	o := failedWrite(in, s, done)
+	o := withoutWrite(in, s, done)
 	if o.First.State == decide.Due {
 		o.Last, _ = decide.AfterWrite(o.First, fixtures.NodeAfter(o.First), s.Restores, s.Now)
 	}
 	return o
 }
 
-// failedWrite returns the outcome of a reconcile that has read the Node, and has not changed it.
-func failedWrite(in decide.Input, s decide.Snapshot, result workload.Result) report.Outcome {
+// withoutWrite returns the outcome of a reconcile that has read the Node, and has not changed it.
+func withoutWrite(in decide.Input, s decide.Snapshot, result workload.Result) report.Outcome {
 	d := decide.For(in, s)
 	return report.Outcome{First: d, Last: d, Result: result}
 }

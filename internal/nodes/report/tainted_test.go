@@ -131,7 +131,14 @@ func TestOfInTheGracePeriodReportsTaintsOnlyIfTheNodeHasReceivedThem(t *testing.
 		setup   func(*decide.Input, *corev1.Node)
 		tainted bool
 	}{
-		"tainted now": {func(*decide.Input, *corev1.Node) {}, true},
+		"tainted now":                         {func(*decide.Input, *corev1.Node) {}, true},
+		"tainted now, after it was recreated": {func(in *decide.Input, _ *corev1.Node) { fixtures.ReportTainted(in, "earlier") }, true},
+		"tainted now, and released":           {func(_ *decide.Input, node *corev1.Node) { fixtures.AddTaint(node, v1alpha1.PendingTaint, "") }, true},
+		"tainted now, and released behind the closing taint": {func(in *decide.Input, node *corev1.Node) {
+			in.Closing = true
+			fixtures.AddTaint(node, v1alpha1.PendingTaint, "")
+			taints.Close(v1alpha1.ClosingTaint, now)(node)
+		}, true},
 		"tainted now, and still held": {func(in *decide.Input, node *corev1.Node) {
 			in.Closing = true
 			fixtures.AddTaint(node, v1alpha1.PendingTaint, "")
