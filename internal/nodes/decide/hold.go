@@ -44,7 +44,7 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 		return h
 	}
 
-	if len(in.Invalid) > 0 {
+	if len(in.Invalid) > 0 { // NodeHeld shows the validation errors instead of this text.
 		h.addWatched("It also stays because the declared taints are invalid")
 	}
 
