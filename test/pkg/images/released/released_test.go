@@ -63,7 +63,7 @@ func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
 	}
 
 	g.Expect(sectionsOf(g, Page)).To(Equal(headings[:1]))
-	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(headings[1:]))
+	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(append(headings[1:], "Identify a release by its CRDs")))
 }
 
 func TestUnpackRejectsAnUnknownVersion(t *testing.T) {
