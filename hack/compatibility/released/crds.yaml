@@ -2870,8 +2870,8 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
-                      determines what happens to an existing one. Defaults to true.
+                      enabled can be set to false to disable the schedule. No new Machine is then created, and an existing one
+                      keeps running unless whenDisabled is Stop. Defaults to true.
                     type: boolean
                   exceptions:
                     description: |-
@@ -4644,8 +4644,8 @@ spec:
                   enabled:
                     default: true
                     description: |-
-                      enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
-                      determines what happens to an existing one. Defaults to true.
+                      enabled can be set to false to disable the schedule. No new Machine is then created, and an existing one
+                      keeps running unless whenDisabled is Stop. Defaults to true.
                     type: boolean
                   exceptions:
                     description: |-
@@ -6569,8 +6569,8 @@ spec:
               enabled:
                 default: true
                 description: |-
-                  enabled can be set to false to disable the schedule. No new Machine is then created, and whenDisabled
-                  determines what happens to an existing one. Defaults to true.
+                  enabled can be set to false to disable the schedule. No new Machine is then created, and an existing one
+                  keeps running unless whenDisabled is Stop. Defaults to true.
                 type: boolean
               exceptions:
                 description: |-
