@@ -80,12 +80,20 @@ func (r *groupResolver) expand(ctx context.Context, s Selection, refs []Ref) ([]
 			return nil, err
 		}
 		if len(schedules) == 0 && s.Selector == nil {
-			return nil, fmt.Errorf("no ScheduledMachine or ScheduledPool applies to %s %s in namespace %s: list the schedules with `kubectl 5spot status -A -o wide`",
-				ref.Kind.Kind, ref.Name, ref.Namespace)
+			return nil, r.noSchedules(ctx, ref)
 		}
 		expanded = append(expanded, schedules...)
 	}
 	return distinct.Values(expanded), nil
+}
+
+// noSchedules returns the error for a group that has no schedules.
+func (r *groupResolver) noSchedules(ctx context.Context, group Ref) error {
+	remedy := "list the schedules with `kubectl 5spot status -A -o wide`"
+	if r.coversStatus && declaresTaints(ctx, r.management, group) {
+		remedy = fmt.Sprintf("show the taints from its topology with `kubectl 5spot nodes %s -n %s`, or %s", group.Argument(), group.Namespace, remedy)
+	}
+	return fmt.Errorf("no ScheduledMachine or ScheduledPool applies to %s %s in namespace %s: %s", group.Kind.Kind, group.Name, group.Namespace, remedy)
 }
 
 // keepCluster returns those of the schedules that apply to a Cluster of the given name.
@@ -167,7 +175,7 @@ func (r *groupResolver) membersOf(ctx context.Context, group Ref) (machines []Re
 	if group.Kind != kinds.Cluster {
 		o, err := r.management.Get(ctx, group.Kind, group.Key())
 		if err != nil {
-			return nil, nil, err
+			return nil, nil, orSuggestPools(ctx, r.management, group, err)
 		}
 		return nil, []pool.Pool{pool.Of(o)}, nil
 	}

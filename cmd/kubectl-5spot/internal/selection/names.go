@@ -79,7 +79,7 @@ func isOutOfSight(err error) bool {
 func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit func(live.Reader, Ref) error) error {
 	err := visit(management, ref)
 	if !ref.Kind.Empty() || !cli.IsNotFound(err) {
-		return err
+		return orSuggestPools(ctx, management, ref, err)
 	}
 
 	asPool := ref
@@ -89,6 +89,9 @@ func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit
 		return visit(management, asPool)
 	}
 	if hint := SuggestType(ctx, management, ref, append(slices.Clone(kinds.Groups), kinds.SharedSchedule)); hint != nil {
+		return hint
+	}
+	if hint := SuggestPools(ctx, management, ref); hint != nil {
 		return hint
 	}
 	if cli.IsNotFound(poolErr) || meta.IsNoMatchError(poolErr) {

@@ -129,6 +129,9 @@ func noNodeFound(ctx context.Context, management live.Reader, ref selection.Ref,
 			return hint
 		}
 	}
+	if hint := selection.SuggestPools(ctx, management, ref); hint != nil {
+		return hint
+	}
 	return fmt.Errorf("no Node found for %s%s: run `kubectl 5spot explain %s` to find out why", ref.Name, scope, ref.Argument())
 }
 

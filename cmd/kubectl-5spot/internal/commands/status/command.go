@@ -18,6 +18,7 @@ limitations under the License.
 package status
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -119,7 +120,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			fmt.Fprintln(notes, controlPlane.Message+".")
 		}
 		if err == nil && len(report.Forbidden) == 0 {
-			err = checkAllShown(s, report, scope)
+			err = checkAllShown(cmd.Context(), s, management, report, namespace, scope)
 		}
 		if err == nil && *exitCode && (report.IsEmpty() || !report.Healthy || len(refsWithoutItem(s, report.Items)) > 0) {
 			return cli.ErrUnhealthy
@@ -179,10 +180,11 @@ func withClusterRows(ctx context.Context, s selection.Selection, management live
 }
 
 // checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
-func checkAllShown(s selection.Selection, report *overview.Report, scope string) error {
+func checkAllShown(ctx context.Context, s selection.Selection, management live.Reader, report *overview.Report, namespace, scope string) error {
 	var errs []error
 	for _, ref := range refsWithoutItem(s, shownItems(s, report)) {
-		errs = append(errs, selection.NothingFound(ref, scope))
+		ref.Namespace = namespace
+		errs = append(errs, cmp.Or(selection.SuggestPools(ctx, management, ref), selection.NothingFound(ref, scope)))
 	}
 	return errors.Join(errs...)
 }
