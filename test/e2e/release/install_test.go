@@ -168,7 +168,7 @@ var _ = Describe("A user without a checkout", Ordered, func() {
 		u.write("objects.yaml", objects)
 		u.run("kubectl apply -f objects.yaml")
 		Eventually(u.try).WithArguments("kubectl 5spot status").WithPolling(pollInterval).Should(MatchRegexp(`sm/batch +OK +1 +1 `))
-		Eventually(u.try).WithArguments("kubectl 5spot nodes").WithPolling(pollInterval).Should(MatchRegexp(`batch +true +workload `))
+		Eventually(u.try).WithArguments("kubectl 5spot nodes -o wide").WithPolling(pollInterval).Should(MatchRegexp(`batch +true +workload=batch:NoSchedule `))
 		u.run("clusterctl get kubeconfig " + management.Workload + " > workload")
 		Expect(u.run(workloadKubectl + " describe nodes")).To(ContainSubstring("workload=batch:NoSchedule"))
 	})

@@ -21,7 +21,9 @@ package kubectl_test
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -61,6 +63,22 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		}
 	})
 
+	It("leads from the names that nodes prints to arguments that the plugin accepts", func() {
+		suggested := func(pattern string, args ...string) []string {
+			GinkgoHelper()
+			out, err := kubectl(management, append([]string{"5spot"}, args...)...)
+			Expect(err).To(MatchError("exit status 1"))
+			Expect(out).To(MatchRegexp(pattern))
+			return strings.Fields(regexp.MustCompile(pattern).FindStringSubmatch(out)[1])
+		}
+		object := suggested(`in Cluster workload-2, use (md/\S+)`, "explain", "md/training")[0]
+		Expect(mustKubectl("5spot", "explain", object)).To(ContainSubstring(strings.TrimPrefix(object, "md/")))
+		Expect(mustKubectl("5spot", "nodes", object, "-o", "jsonpath={.items[*].pool}")).To(Equal("training"))
+
+		nodes := suggested("`kubectl (5spot nodes \\S+) -n default`", "explain", "cluster/"+example.Name)
+		Expect(mustKubectl(nodes...)).To(MatchRegexp(`training +true +tier`))
+	})
+
 	It("gives a ScheduledMachine the patches of the class, the taints of its pool and its own label", func() {
 		folder := GinkgoT().TempDir()
 		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
@@ -80,8 +98,8 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 
 		By("changing the inherited taint on the Node")
 		enter("kubectl taint node night workload=gold:NoSchedule --overwrite", folder, "bin/workload-2.kubeconfig", "modified")
-		Expect(cells(mustKubectl("5spot", "nodes", sm.Name), sm.Name)).To(
-			Equal([]string{"default", sm.Name, example.Name, "-", sm.Name, "true", "shift", "workload (conflict)", "-", "-", "-"}))
+		Expect(mustKubectl("5spot", "nodes", sm.Name)).To(
+			MatchRegexp(`^NAME +CLUSTER +POOL +READY +5-SPOT +ADMIN\n%s +%s +- +true +shift +workload \(conflict\)\n$`, sm.Name, example.Name))
 		Expect(mustKubectl("5spot", "explain", "cluster/"+example.Name)).To(And(
 			ContainSubstring("In the nodeTaints variable of MachineDeployment batch, set the taint"), Not(ContainSubstring("no longer declared"))))
 

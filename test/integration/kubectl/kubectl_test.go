@@ -55,7 +55,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 		taint(sm.Name, "team=x:NoSchedule", "aether.io/agent-not-ready=true:NoSchedule", "node.kubernetes.io/unschedulable:NoSchedule")
 
 		Eventually(func() []string { return cells(mustKubectl("5spot", "nodes"), "build-agent") }).Should(Equal([]string{
-			"default", "build-agent", cluster, "-", "build-agent", "true", "workload, dedicated", "team", "pool", "agent-not-ready", "unschedulable"}))
+			"build-agent", cluster, "-", "true", "workload, dedicated", "team", "pool", "agent-not-ready", "unschedulable"}))
 		all, _ := kubectl(management, "5spot", "nodes", "-A", "-o", "wide") // The clusters of other suites may be unreachable.
 		Expect(cells(all, "build-agent")).To(Equal([]string{
 			"default", "build-agent", cluster, "-", "build-agent", "true", "workload=batch:NoSchedule, dedicated=ml:NoExecute", "team=x:NoSchedule",
@@ -67,7 +67,7 @@ var _ = Describe("kubectl 5spot nodes", expectations.Periodic, func() {
 		machine := machineOf(sm)
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.AddFinalizer(m, "test/stay") })
 		Expect(env.Client.Delete(ctx, sm)).To(Succeed())
-		Eventually(func() []string { return cells(mustKubectl("5spot", "nodes"), sm.Name) }).Should(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Gone"}))
+		Eventually(func() []string { return cells(mustKubectl("5spot", "nodes"), sm.Name) }).Should(Equal([]string{sm.Name, cluster, "-", "Gone"}))
 		Expect(mustKubectl("5spot", "explain", sm.Name)).To(ContainSubstring("Node leaving no longer exists.\n  The Machine is shutting down.\n"))
 		expectations.Edit(ctx, env.Client, machine, func(m *clusterv1.Machine) { controllerutil.RemoveFinalizer(m, "test/stay") })
 	})
@@ -100,8 +100,8 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 			GinkgoHelper()
 			return strings.ReplaceAll(mustKubectl(args...), machine.Name, name)
 		}
-		Expect(cells(shown("5spot", "nodes"), name)).To(
-			Equal([]string{"default", name, cluster, "gpu", name, "true", "gpu", "workload (conflict)", "-", "-", "-"}))
+		Expect(shown("5spot", "nodes", machine.Name)).To(
+			MatchRegexp(`^NAME +CLUSTER +POOL +READY +5-SPOT +ADMIN\n%s +%s +gpu +true +gpu +workload \(conflict\)\n$`, name, cluster))
 		Expect(cells(shown("5spot", "nodes", "-o", "wide"), name)).To(ContainElements("gpu=a100:NoSchedule", "workload=web:NoSchedule (conflict)"))
 		const want = "  The Machine belongs to MachineDeployment gpu of Cluster my-cluster.\n" +
 			"  Scheduled replicas: 1. Active indefinitely (UTC): in the window, mon-sun 00:00 to 00:00 of the next day.\n" +
@@ -132,8 +132,8 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 		By("applying the manifest")
 		mustKubectl("apply", "-f", file)
 		eventually(sm, v1alpha1.TaintOwnershipConflictCondition, "True/TaintOwnershipConflict")
-		Expect(cells(mustKubectl("5spot", "nodes"), sm.Name)).To(
-			Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "true", "dedicated", "workload (conflict)", "-", "-", "-"}))
+		Expect(mustKubectl("5spot", "nodes", sm.Name)).To(
+			MatchRegexp(`^NAME +CLUSTER +POOL +READY +5-SPOT +ADMIN\n%s +%s +- +true +dedicated +workload \(conflict\)\n$`, sm.Name, cluster))
 		eventually(sm, v1alpha1.MachineReadyCondition, "True/Ready")
 		explained := mustKubectl("5spot", "explain", sm.Name)
 		const want = "  The schedule is active indefinitely (UTC): in the window, mon-sun 00:00 to 00:00 of the next day.\n" +
@@ -199,7 +199,7 @@ var _ = Describe("A workload cluster that cannot be read", expectations.Periodic
 			ContainSubstring("The controller reports NodeTainted=True (Applied).")))
 		out, err := kubectl(viewer, "5spot", "nodes")
 		Expect(err).To(HaveOccurred())
-		Expect(cells(out, sm.Name)).To(Equal([]string{"default", sm.Name, cluster, "-", sm.Name, "Unknown"}))
+		Expect(cells(out, sm.Name)).To(Equal([]string{sm.Name, cluster, "-", "Unknown"}))
 		Expect(strings.Count(out, why)).To(Equal(1))
 		Expect(kubectl(viewer, "5spot", "preview", sm.Name)).To(And(ContainSubstring("Not checked\n  Node private: "), ContainSubstring(why)))
 	})

@@ -125,10 +125,10 @@ func mustKubectl(args ...string) string {
 	return out
 }
 
-// cells returns the cells of the table row that has the name in its second column.
+// cells returns the cells of the table row that has the name in its first or second column.
 func cells(table, name string) []string {
 	for line := range strings.Lines(table) {
-		if row := regexp.MustCompile(` {2,}`).Split(strings.TrimSpace(line), -1); len(row) > 1 && row[1] == name {
+		if row := regexp.MustCompile(` {2,}`).Split(strings.TrimSpace(line), -1); len(row) > 1 && slices.Contains(row[:2], name) {
 			return row
 		}
 	}

@@ -53,6 +53,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details. The taints of NodeGates\n" +
 			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
+			"The column NODE appears if a Node's name differs from its Machine's, and the column of an owner other than 5-Spot\n" +
+			"if that owner has a taint. -o wide always shows them.\n\n" +
 			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
 			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with short taint keys, such as gpu for nvidia.com/gpu
@@ -110,7 +112,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		case output.Structured():
 			return cli.PrintResults(output, cmd.OutOrStdout(), nodeReports(found), s.Single() && s.Refs[0].Kind != kinds.ScheduledPool, err)
 		case len(found) > 0:
-			return errors.Join(printNodeTable(cmd.OutOrStdout(), found, output.Format == "wide", !*noHeaders), err)
+			options := tableOptions{namespaces: s.AllNamespaces, noHeaders: *noHeaders, wide: output.Format == "wide"}
+			return errors.Join(printNodeTable(cmd.OutOrStdout(), nodeReports(found), options), err)
 		case *flags.LabelSelector != "":
 			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s with the labels %s.\n", scope, s.Selector)
 		case err == nil:
@@ -208,32 +211,73 @@ func taintReports(s explain.Situation) []taintReport {
 // ownerColumns lists the taint owners in the order of their table columns.
 var ownerColumns = []taints.Owner{taints.Ours, taints.Admin, taints.ClusterAPI, taints.Aether, taints.System}
 
-func printNodeTable(w io.Writer, found []explain.Situation, wide, withHeader bool) error {
-	tabs := printers.GetNewTabWriter(w)
+// tableOptions selects the optional parts of the table.
+type tableOptions struct {
+	namespaces, noHeaders bool
+	// wide shows whole taints, and keeps the columns that add nothing.
+	wide bool
+}
+
+func printNodeTable(w io.Writer, reports []nodeReport, options tableOptions) error {
 	header := []string{"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY"}
 	for _, owner := range ownerColumns {
-		header = append(header, strings.ToUpper(string(owner)))
+		header = append(header, ownerHeader(owner))
 	}
 
-	if withHeader {
-		fmt.Fprintln(tabs, strings.Join(header, "\t"))
+	var rows [][]string
+	if !options.noHeaders {
+		rows = append(rows, header)
+	}
+	for _, r := range reports {
+		row := nodeCells(r, options.wide)
+		rows = append(rows, append(row, make([]string, len(header)-len(row))...)) // Pad short rows to keep the following rows aligned.
 	}
 
-	for _, r := range nodeReports(found) {
-		row := []string{r.Namespace, r.Name, r.Cluster, cmp.Or(r.Pool, "-"), r.Node}
-		switch {
-		case r.Error != "":
-			row = append(row, "Unknown")
-		case r.Ready == nil: // Cluster API deletes the Node before the Machine.
-			row = append(row, "Gone")
-		default:
-			row = append(row, fmt.Sprint(*r.Ready))
-			row = append(row, taintCells(r.Taints, wide)...)
+	hidden := hiddenColumns(reports, options)
+	tabs := printers.GetNewTabWriter(w)
+	for _, row := range rows {
+		var cells []string
+		for i, cell := range row {
+			if !hidden[header[i]] {
+				cells = append(cells, cell)
+			}
 		}
-		row = append(row, make([]string, len(header)-len(row))...) // Pad short rows to keep the following rows aligned.
-		fmt.Fprintln(tabs, strings.Join(row, "\t"))
+		fmt.Fprintln(tabs, strings.Join(cells, "\t"))
 	}
 	return tabs.Flush()
+}
+
+func ownerHeader(owner taints.Owner) string { return strings.ToUpper(string(owner)) }
+
+// hiddenColumns reports by header which columns to leave out, because generated names already make the table wide.
+func hiddenColumns(reports []nodeReport, options tableOptions) map[string]bool {
+	hidden := map[string]bool{"NAMESPACE": !options.namespaces}
+	if options.wide {
+		return hidden
+	}
+
+	hidden["NODE"] = !slices.ContainsFunc(reports, func(r nodeReport) bool { return r.Node != r.Name })
+	for _, owner := range ownerColumns {
+		hidden[ownerHeader(owner)] = owner != taints.Ours
+	}
+	for _, r := range reports {
+		for _, taint := range r.Taints {
+			hidden[ownerHeader(taint.Owner)] = false
+		}
+	}
+	return hidden
+}
+
+// nodeCells formats a Node as a row. If the Node could not be read, the row ends before the taints.
+func nodeCells(r nodeReport, wide bool) []string {
+	row := []string{r.Namespace, r.Name, r.Cluster, cmp.Or(r.Pool, "-"), r.Node}
+	switch {
+	case r.Error != "":
+		return append(row, "Unknown")
+	case r.Ready == nil: // Cluster API deletes the Node before the Machine.
+		return append(row, "Gone")
+	}
+	return slices.Concat(row, []string{fmt.Sprint(*r.Ready)}, taintCells(r.Taints, wide))
 }
 
 // taintCells formats the taints of a Node as one table cell per owner.

@@ -29,10 +29,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
@@ -52,11 +54,57 @@ func TestPrintNodeTableAlignsColumns(t *testing.T) {
 		{Key: "a-team-with-a-long-name", Effect: corev1.TaintEffectNoSchedule}, {Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule},
 	}}}
 	var out bytes.Buffer
-	g.Expect(printNodeTable(&out, []explain.Situation{gone, there}, false, true)).To(Succeed())
+	g.Expect(printNodeTable(&out, nodeReports([]explain.Situation{gone, there}), tableOptions{namespaces: true, wide: true})).To(Succeed())
 	lines := strings.Split(out.String(), "\n")
 	g.Expect(regexp.MustCompile(` {2,}`).Split(lines[0], -1)).To(HaveExactElements(
 		"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY", "5-SPOT", "ADMIN", "CLUSTER API", "AETHER", "SYSTEM"))
-	g.Expect(strings.Index(lines[2], "unschedulable")).To(Equal(strings.Index(lines[0], "SYSTEM")), out.String())
+	g.Expect(strings.Index(lines[2], corev1.TaintNodeUnschedulable)).To(Equal(strings.Index(lines[0], "SYSTEM")), out.String())
+}
+
+func TestPrintNodeTableOmitsTheColumnsThatAddNothing(t *testing.T) {
+	const name = "workload-2-training-x7k2p-9w8dm-5mzkh"
+	taint := func(key string, owner taints.Owner) taintReport {
+		return taintReport{NodeTaint: v1alpha1.NodeTaint{Key: key, Effect: "NoSchedule"}, Owner: owner}
+	}
+	pooled := nodeReport{Namespace: "team", Name: name, Cluster: "workload-2", Pool: "training", Node: name, Ready: new(true),
+		Taints: []taintReport{taint("tier", taints.Ours), taint("nvidia.com/gpu", taints.ClusterAPI)}}
+	night := nodeReport{Namespace: "team", Name: "night", Cluster: "ci", Node: "night", Ready: new(true)}
+	cloud := nodeReport{Namespace: "team", Name: "cloud", Cluster: "ci", Node: "ip-10-0-42-17", Ready: new(false)}
+	for _, row := range []struct {
+		name    string
+		reports []nodeReport
+		options tableOptions
+		want    string
+	}{
+		{"a pool of a ClusterClass", []nodeReport{night, pooled}, tableOptions{}, `
+NAME                                    CLUSTER      POOL       READY   5-SPOT   CLUSTER API
+night                                   ci           -          true    -        -
+workload-2-training-x7k2p-9w8dm-5mzkh   workload-2   training   true    tier     gpu
+`},
+		{"a Node with its own name", []nodeReport{cloud, night}, tableOptions{}, `
+NAME    CLUSTER   POOL   NODE            READY   5-SPOT
+cloud   ci        -      ip-10-0-42-17   false   -
+night   ci        -      night           true    -
+`},
+		{"all namespaces", []nodeReport{night}, tableOptions{namespaces: true}, `
+NAMESPACE   NAME    CLUSTER   POOL   READY   5-SPOT
+team        night   ci        -      true    -
+`},
+		{"wide", []nodeReport{night}, tableOptions{wide: true}, `
+NAME    CLUSTER   POOL   NODE    READY   5-SPOT   ADMIN   CLUSTER API   AETHER   SYSTEM
+night   ci        -      night   true    -        -       -             -        -
+`},
+		{"no headers", []nodeReport{night}, tableOptions{noHeaders: true}, `
+night   ci    -     true   -
+`},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			g := NewWithT(t)
+			var out bytes.Buffer
+			g.Expect(printNodeTable(&out, row.reports, row.options)).To(Succeed())
+			g.Expect("\n" + out.String()).To(Equal(row.want))
+		})
+	}
 }
 
 func TestNodeReadErrorsNamesEachCluster(t *testing.T) {
