@@ -39,6 +39,8 @@ func followExample(heading string) {
 
 	for _, command := range section.Commands {
 		pattern := strings.ReplaceAll(command.Pattern(), `[\s\S]*?`, `.*`)
+		// If the test runs during the window, start prints one more line.
+		pattern = strings.Replace(pattern, `from\s+now\s+.*`, `from\s+now\s+.*(\n  The override lasts 1h, .*)?`, 1)
 		enter(command.Line, `^\s*`+pattern+`\s*$`)
 	}
 }

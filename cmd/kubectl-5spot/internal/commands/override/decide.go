@@ -127,6 +127,7 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	}
 
 	change := o.replaceOverride(target, now, end, longOverride)
+	change.details = describeEarlierExpiry(target.PlanWith(change.override), now, end)
 	if old := target.Override; old != nil && old.Spec.State == o.state && old.Spec.Until.After(end) {
 		warning := "this replaces a longer override, which lasted until " + plan.When(old.Spec.Until.Time)
 		if o.state == v1alpha1.OverrideStarted {
@@ -243,13 +244,30 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	return change
 }
 
+// describeEarlierExpiry returns a sentence about the end of the override if the state lasts longer. [describeState] then
+// names only the end of the state, which is not the time that the user has specified.
+func describeEarlierExpiry(plan *schedule.Plan, now, end time.Time) []string {
+	state := plan.At(now)
+	outlastsOverride := state.Until.IsZero() || state.Until.After(end)
+	if !outlastsOverride || isSwitchedOff(state) || state.Missing != "" {
+		return nil
+	}
+	return []string{fmt.Sprintf("The override lasts %s, until %s. The schedule stays %s after that.",
+		timezone.FormatDuration(end.Sub(now)), plan.When(end), onOrOff(state))}
+}
+
+func onOrOff(state schedule.State) string {
+	if state.Wants == schedule.On {
+		return "on"
+	}
+	return "off"
+}
+
 // describeState returns a message that states whether the schedule, including overrides, is on or off now,
 // and until when.
 func describeState(plan *schedule.Plan, now time.Time) string {
-	state, label := plan.At(now), "off"
-	if state.Wants == schedule.On {
-		label = "on"
-	}
+	state := plan.At(now)
+	label := onOrOff(state)
 	if state.Wants == schedule.On && plan.StopsOnlyByOverride() {
 		return "on until it is stopped, although the override expires " + plan.When(state.Until)
 	}

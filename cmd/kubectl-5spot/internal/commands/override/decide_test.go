@@ -120,6 +120,7 @@ func TestDecideOverride(t *testing.T) {
 	const started, stopped = v1alpha1.OverrideStarted, v1alpha1.OverrideStopped
 	start := func(until string) decideFunc { return (&overrideOptions{state: started, until: until}).decide }
 	stop := func(until string) decideFunc { return (&overrideOptions{state: stopped, until: until}).decide }
+	stopForAnHour := (&overrideOptions{state: stopped, duration: time.Hour}).decide
 	noon, evening, inTwoWeeks := monday(12, 0), monday(18, 10), monday(14*24, 0)
 	always := v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
 	exceptEaster, missingList := always, officeHours().Spec
@@ -173,8 +174,10 @@ func TestDecideOverride(t *testing.T) {
 	}{
 		{"start in the evening", start("22:00"), officeTarget(), evening,
 			`Started until Dec 21 22:00\non until Mon 2026-12-21 22:00 UTC, 3h50m from now\nA Machine is created now.`},
-		{"start does not shorten a window", start("13:00"), officeTarget(withMachine), noon, `.*\non until Mon 2026-12-21 18:00 UTC.*\nThe Machine keeps running.`},
-		{"start if always on", start("13:00"), officeTarget(withSchedule(always)), noon, `.*\non indefinitely, according to the schedule\n.*`},
+		{"start does not shorten a window", start("13:00"), officeTarget(withMachine), noon,
+			`.*\non until Mon 2026-12-21 18:00 UTC.*\nThe Machine keeps running.\nThe override lasts 1h, until Mon 2026-12-21 13:00 UTC. The schedule stays on after that.`},
+		{"start if always on", start("13:00"), officeTarget(withSchedule(always)), noon,
+			`.*\non indefinitely, according to the schedule\n.*\nThe override lasts 1h, .* stays on after that.`},
 		{"start on demand", start("13:00"), officeTarget(onDemand), noon, `Started until Dec 21 13:00\n.*\nA Machine is created now.`},
 		{"start until yesterday", start("2026-12-20T22:00"), officeTarget(), noon, `error: Sun 2026-12-20 22:00 UTC is in the past: .*`},
 		{"start until an invalid time", start("ten"), officeTarget(), noon, `error: "ten" is not a valid time: .*`},
@@ -187,6 +190,12 @@ func TestDecideOverride(t *testing.T) {
 
 		{"stop in a window", stop(""), officeTarget(withMachine), noon, `Stopped until Dec 21 18:00\noff until Tue 2026-12-22 09:00 UTC, 21h from now\n` +
 			`The Machine is deleted when its grace period ends, Mon 2026-12-21 13:00 UTC.\nThis skips the rest of the current window, .*`},
+		{"stop for an hour outside the window", stopForAnHour, officeTarget(), evening, `Stopped until Dec 21 19:10\noff until Tue 2026-12-22 09:00 UTC, 14h50m from now\n` +
+			`The override lasts 1h, until Mon 2026-12-21 19:10 UTC. The schedule stays off after that.`},
+		{"stop for an hour in a window", stopForAnHour, officeTarget(), noon, `Stopped until Dec 21 13:00\noff until Mon 2026-12-21 13:00 UTC, 1h from now`},
+		{"stop until the window closes", stop("18:00"), officeTarget(), noon, `.*\noff until Tue 2026-12-22 09:00 UTC.*\nThe override lasts 6h, .* stays off after that.`},
+		{"stop until the window opens", stop("tomorrow 09:00"), officeTarget(), evening, `.*\noff until Tue 2026-12-22 09:00 UTC, 14h50m from now`},
+		{"stop for an hour on demand", stopForAnHour, officeTarget(onDemand), noon, `.*\noff indefinitely, .*\nThe override lasts 1h, .* stays off after that.`},
 		{"stop with an invalid spec", stop(""), officeTarget(invalid, withMachine), noon, `(?s)Stopped until Dec 21 18:00\n.*`},
 		{"stop without a Machine", stop(""), officeTarget(), evening,
 			`Stopped until Dec 22 18:00\n.*\nThis skips the next window, from Tue 2026-12-22 09:00 UTC to Tue 2026-12-22 18:00 UTC.`},
