@@ -211,10 +211,36 @@ func recurrenceHint(path string) string {
 	return ""
 }
 
+// taintHint converts taints that are written as for kubectl or the kubelet, such as key=value:NoSchedule, to the form of
+// spec.nodeTaints. It returns "" for all other paths and values.
+func taintHint(path string, value any) string {
+	text, isString := value.(string)
+	isEntry := strings.HasPrefix(path, "spec.nodeTaints[") && strings.HasSuffix(path, "]")
+	if !isString || (!isEntry && path != "spec.nodeTaints") {
+		return ""
+	}
+
+	var objects []string
+	for taint := range strings.SplitSeq(text, ",") {
+		keyAndValue, effect, _ := strings.Cut(strings.TrimSpace(taint), ":")
+		key, taintValue, _ := strings.Cut(keyAndValue, "=")
+		fields := fmt.Sprintf("key: %q", cmp.Or(key, "KEY"))
+		if taintValue != "" {
+			fields += fmt.Sprintf(", value: %q", taintValue) // Without quotes, YAML would read true or 1 as another type.
+		}
+		objects = append(objects, fmt.Sprintf("{%s, effect: %s}", fields, cmp.Or(effect, "NoSchedule")))
+	}
+
+	if isEntry {
+		return "write each taint as an object, such as " + strings.Join(objects, ", ")
+	}
+	return "must be a list of objects, such as [" + strings.Join(objects, ", ") + "]"
+}
+
 // typeErrorHint explains how to fix a YAML value that has the wrong type, for example by quoting it. If it has no
 // suggestion, it returns the validator's message unchanged.
 func typeErrorHint(path string, value any, message string) string {
-	if hint := recurrenceHint(path); hint != "" {
+	if hint := cmp.Or(recurrenceHint(path), taintHint(path, value)); hint != "" {
 		return hint
 	}
 

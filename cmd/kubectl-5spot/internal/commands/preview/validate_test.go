@@ -81,6 +81,39 @@ func TestPreviewRejectsInvalidManifests(t *testing.T) {
 	NewWithT(t).Expect(err).NotTo(HaveOccurred(), "the API server drops null")
 }
 
+func TestPreviewConvertsATaintThatIsWrittenAsForKubectl(t *testing.T) {
+	const entry, list = "write each taint as an object, such as ", "must be a list of objects, such as "
+	for _, row := range []struct{ written, advice, fixed string }{
+		{"[gpu=a100:NoSchedule]", entry, `{key: "gpu", value: "a100", effect: NoSchedule}`},
+		{"[example.com/lent=true:NoExecute]", entry, `{key: "example.com/lent", value: "true", effect: NoExecute}`},
+		{"[gpu:PreferNoSchedule]", entry, `{key: "gpu", effect: PreferNoSchedule}`},
+		{"[gpu=:NoSchedule]", entry, `{key: "gpu", effect: NoSchedule}`},
+		{"[gpu=1]", entry, `{key: "gpu", value: "1", effect: NoSchedule}`},
+		{"gpu=a100:NoSchedule", list, `[{key: "gpu", value: "a100", effect: NoSchedule}]`},
+		{`"a=b:NoSchedule, c:NoExecute"`, list, `[{key: "a", value: "b", effect: NoSchedule}, {key: "c", effect: NoExecute}]`},
+	} {
+		for kind, spec := range map[string]string{
+			"ScheduledMachine": "templatesFrom: {machineDeployment: gpu}",
+			"ScheduledPool":    "machineDeployment: gpu, outside: {replicas: 0}, nodeDrainTimeout: 10m",
+		} {
+			t.Run(kind+" "+row.written, func(t *testing.T) {
+				preview := func(taints string) error {
+					file := plugintest.WriteFile(t, "apiVersion: 5spot.finos.org/v1alpha1\nkind: "+kind+"\nmetadata: {name: a}\n"+
+						"spec: {clusterName: c, schedule: {onDemand: true}, "+spec+", nodeTaints: "+taints+"}")
+					_, err := plugin.ExecuteOffline(t, "preview", "-f", file)
+					return err
+				}
+				g, fixed := NewWithT(t), row.fixed
+				g.Expect(preview(row.written)).To(MatchError(HaveSuffix(row.advice + fixed)))
+				if row.advice == entry {
+					fixed = "[" + fixed + "]"
+				}
+				g.Expect(preview(fixed)).To(Succeed())
+			})
+		}
+	}
+}
+
 // Each entry is invalid too, so any check that visited the entries would add an error.
 func TestPreviewRejectsALongListWithoutCheckingItsEntries(t *testing.T) {
 	entries := func(n int) string { return "[" + strings.Repeat("7, ", n) + "]" }
