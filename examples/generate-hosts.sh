@@ -44,6 +44,12 @@ awk -v RS='\r\n|\r|\n' '
     domain = "(" label "[.])+[a-z]" label
   }
   { sub(/^(\357\273\277)? */, "") }   # a byte order mark
+  # A first line such as sep=; names the separator for Excel.
+  NR == 1 && tolower($0) ~ /^"?sep=/ {
+    line = NR
+    if ($0 !~ /^[^=]*=[ ,;\t][ ,;\t"]*$/) reject($0 " does not name a supported separator: save the list with commas, semicolons or tabs")
+    next
+  }
   {
     line = NR
     # A quoted cell can contain line breaks.

@@ -96,6 +96,10 @@ func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
 		"UTF-32":                          inUTF32(binary.LittleEndian, "\ufeff"+withNotes),
 		"big-endian UTF-32":               inUTF32(binary.BigEndian, "\ufeff"+withNotes),
 		"only carriage returns":           "pc-1,192.0.2.1,a\rpc-2,192.0.2.2,b\r",
+		"sep=;":                           "sep=;\npc-1;192.0.2.1;Doe, Jo\npc-2;192.0.2.2\n",
+		"sep=, after a byte order mark":   "\ufeffsep=,\r\npc-1,192.0.2.1\r\npc-2,192.0.2.2\r\n",
+		"sep= and a tab in UTF-16":        inUTF16(binary.LittleEndian, "\ufeffsep=\t\r\n"+withNotes),
+		"a quoted and padded SEP=;":       "\"SEP=;\";;\r\npc-1;192.0.2.1;\r\npc-2;192.0.2.2;\r\n",
 		"capitals, padding and a comment": "# name address\n  PC-1   192.0.2.1 \nPC-2 , 192.0.2.2\n",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -151,6 +155,9 @@ func TestLendingRecipeNamesAnInvalidLineAndGeneratesNothing(t *testing.T) {
 		"a repeated address":        {valid + "pc-2,192.0.2.1", "line 2: an earlier line has"},
 		"truncated UTF-16":          {inUTF16(binary.LittleEndian, "\ufeff"+valid) + "p", "hosts.csv is not text in a single encoding"},
 		"UTF-16 appended to UTF-8":  {valid + inUTF16(binary.LittleEndian, "pc-2,192.0.2.2"), "hosts.csv is not text in a single encoding"},
+		"an unsupported separator":  {"sep=|\npc-1|192.0.2.1\n", `line 1: sep=\| does not name a supported separator`},
+		"a host in the line sep=":   {"sep=,pc-2,192.0.2.2\n" + valid, "line 1: .* does not name a supported separator"},
+		"a header after sep=":       {"sep=,\r\nname,address\r\n" + valid, `line 2: the second column must be an IP address`},
 		"no hosts":                  {"\r\n", "the list has no hosts"},
 	} {
 		t.Run(name, func(t *testing.T) {
