@@ -54,16 +54,16 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 	owners := keyOwners(gates, cluster)
 	gates = slices.DeleteFunc(gates, func(g selection) bool { return !g.listed.has(cluster.Name) })
 	if len(gates) == 0 || cluster.UID == "" || !cluster.DeletionTimestamp.IsZero() || !index.Ours(cluster, r.WatchFilterValue) {
-		r.stopWorkload(req.NamespacedName)
+		r.stopCluster(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
 
-	w := r.ensureWorkload(req.NamespacedName)
-	w.pruneCleanups(gates)
+	c := r.ensureCluster(req.NamespacedName)
+	c.pruneCleanups(gates)
 	var running, leaving []selection
 	for _, g := range gates {
 		owner, owned := owners[g.key()]
-		switch cleanedUp, _ := w.cleanupResult(g.UID); {
+		switch cleanedUp, _ := c.cleanupResult(g.UID); {
 		case cleanedUp: // Even if the gate selects the Cluster again, reconcileGate may be removing the entry right now.
 		case owned && owner.UID == g.UID:
 			running = append(running, g)
@@ -71,25 +71,25 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 		case !owned || owner.Spec.DryRun:
 			leaving = append(leaving, g)
 		case owner.listed.has(cluster.Name):
-			w.recordCleanup(g.UID, nil) // The other gate takes over the taints.
+			c.recordCleanup(g.UID, nil) // The other gate takes over the taints.
 		}
 	}
 
 	id, reachable := r.Clusters.HealthyConnection(ctx, req.NamespacedName)
 	if !reachable || len(running) == 0 {
-		w.disconnect()
+		c.disconnect()
 	}
 
-	w.setGates(cluster, running)
+	c.setGates(cluster, running)
 	if !reachable {
 		return ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 	if len(running) > 0 {
-		err = w.ensureConnection(ctx, r.Clusters, id)
+		err = c.ensureConnection(ctx, r.Clusters, id)
 	}
 
 	for _, g := range leaving {
-		err = errors.Join(err, w.cleanUp(ctx, g))
+		err = errors.Join(err, c.cleanUp(ctx, g))
 	}
 	return ctrl.Result{}, err
 }
@@ -99,31 +99,31 @@ func isPaused(cluster *clusterv1.Cluster, g selection) bool {
 	return annotations.IsPaused(cluster, cluster) || annotations.HasPaused(g)
 }
 
-// workload returns the state of a Cluster, or nil if no gate lists the Cluster.
-func (r *Reconciler) workload(cluster client.ObjectKey) *gatedCluster {
+// gatedCluster returns the state of a Cluster, or nil if no gate lists the Cluster.
+func (r *Reconciler) gatedCluster(cluster client.ObjectKey) *gatedCluster {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.workloads[cluster]
+	return r.gatedClusters[cluster]
 }
 
-func (r *Reconciler) ensureWorkload(cluster client.ObjectKey) *gatedCluster {
+func (r *Reconciler) ensureCluster(cluster client.ObjectKey) *gatedCluster {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.workloads[cluster] == nil {
-		w := newGatedCluster(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
+	if r.gatedClusters[cluster] == nil {
+		c := newGatedCluster(r.lifetime, cluster, r.Clock, r.Recorder, func(ctx context.Context, do func(client.Client) error) error {
 			return r.Clusters.Do(ctx, cluster, do)
 		})
-		go w.run(r.notify)
-		r.workloads[cluster] = w
+		go c.run(r.notify)
+		r.gatedClusters[cluster] = c
 	}
-	return r.workloads[cluster]
+	return r.gatedClusters[cluster]
 }
 
-func (r *Reconciler) stopWorkload(cluster client.ObjectKey) {
+func (r *Reconciler) stopCluster(cluster client.ObjectKey) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if w := r.workloads[cluster]; w != nil {
-		w.stop()
-		delete(r.workloads, cluster)
+	if c := r.gatedClusters[cluster]; c != nil {
+		c.stop()
+		delete(r.gatedClusters, cluster)
 	}
 }

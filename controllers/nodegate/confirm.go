@@ -37,7 +37,7 @@ var errOutdated = errors.New("the cached objects are outdated")
 // dropUnconfirmed returns the changes without the releases that lack evidence, and the reasons for dropping them.
 // A release is the removal of a taint. Past the Node's deadline it is kept, marked as unconfirmed, if a failing
 // request or watch prevents the confirmation. A gate that cannot read would otherwise hold the Node forever.
-func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
+func (c *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, changes []taintChange) (confirmed []taintChange, reasons error) {
 	for _, change := range changes {
 		// A release in PhaseExpired is due to the deadline, and relies on no agent or DaemonSet.
 		needsEvidence := change.decision.Remove && change.decision.Phase != gate.PhaseExpired
@@ -46,7 +46,7 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 			continue
 		}
 
-		err := w.confirmRelease(ctx, change)
+		err := c.confirmRelease(ctx, change)
 		awaitsWatch := errors.Is(err, errOutdated) && !change.hasFailingWatch // A watch that only lags catches up soon.
 		cannotConfirm := err != nil && !awaitsWatch
 		// This wait starts again when the Node reboots or becomes reachable again.
@@ -57,9 +57,9 @@ func (w *gatedCluster) dropUnconfirmed(ctx context.Context, node *corev1.Node, c
 		}
 
 		reasons = errors.Join(reasons, err)
-		w.mu.Lock()
-		w.recordAttempt(ctx, node, change, err) // A failed request appears in the NodeGate's status. errOutdated does not.
-		w.mu.Unlock()
+		c.mu.Lock()
+		c.recordAttempt(ctx, node, change, err) // A failed request appears in the NodeGate's status. errOutdated does not.
+		c.mu.Unlock()
 	}
 	return confirmed, reasons
 }
@@ -75,16 +75,16 @@ func wasGatedForWholeDeadline(in gate.Input) bool {
 // confirmRelease returns an error if the removal of a taint relies on cached objects that may be outdated. A watch can
 // lag without reporting an error, so it queries the API server. If the Node is released because its agents are Ready,
 // it reads their Pods. If the gate does not apply to the Node or its taint is not tolerated, it reads the DaemonSets.
-func (w *gatedCluster) confirmRelease(ctx context.Context, c taintChange) error {
+func (c *gatedCluster) confirmRelease(ctx context.Context, change taintChange) error {
 	switch {
-	case c.decision.Phase == gate.PhaseAgentReady:
-		return w.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, c) })
-	case c.hasFailingWatch:
+	case change.decision.Phase == gate.PhaseAgentReady:
+		return c.withClient(ctx, func(live client.Client) error { return confirmAgents(ctx, live, change) })
+	case change.hasFailingWatch:
 		return errOutdated // This release can also depend on cached objects that are not read again, such as Pods.
-	case c.decision.Phase == gate.PhaseNotTolerated:
-		return w.withClient(ctx, func(live client.Client) error { return confirmNoDaemonSetChanged(ctx, live, c) })
+	case change.decision.Phase == gate.PhaseNotTolerated:
+		return c.withClient(ctx, func(live client.Client) error { return confirmNoDaemonSetChanged(ctx, live, change) })
 	default: // PhaseNotEligible: the gate does not apply to the Node.
-		return w.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, c) })
+		return c.withClient(ctx, func(live client.Client) error { return confirmDaemonSets(ctx, live, change) })
 	}
 }
 

@@ -59,112 +59,112 @@ type connection struct {
 }
 
 // ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
-func (w *gatedCluster) ensureConnection(ctx context.Context, clusters workload.Clusters, id workload.Connection) (err error) {
-	w.mu.Lock()
-	connected := w.conn != nil && w.conn.id == id
-	w.mu.Unlock()
+func (c *gatedCluster) ensureConnection(ctx context.Context, clusters workload.Clusters, id workload.Connection) (err error) {
+	c.mu.Lock()
+	connected := c.conn != nil && c.conn.id == id
+	c.mu.Unlock()
 	if connected {
 		return nil
 	}
 
-	w.disconnect()
-	c := &connection{id: id, pods: map[types.UID]*workload.Informer{}}
-	if c.api, err = id.WatchClient(); err == nil {
-		err = w.withClient(ctx, func(live client.Client) (err error) {
-			c.managerPod, err = connections.FindManagerPod(ctx, live)
+	c.disconnect()
+	conn := &connection{id: id, pods: map[types.UID]*workload.Informer{}}
+	if conn.api, err = id.WatchClient(); err == nil {
+		err = c.withClient(ctx, func(live client.Client) (err error) {
+			conn.managerPod, err = connections.FindManagerPod(ctx, live)
 			return err
 		})
 	}
 
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.connectErr = err; err != nil {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.connectErr = err; err != nil {
 		return err
 	}
 
-	c.watches = workload.Watches{Lock: &w.mu, OnSync: w.refresh}
-	c.watches.Lifetime, c.stop = context.WithCancel(w.lifetime)
-	c.nodeEvents = &events.Recorder{
-		Lifetime: c.watches.Lifetime, Sink: &typedcorev1.EventSinkImpl{Interface: c.api.Core.Events("")}, Scheme: clientgoscheme.Scheme, Component: fieldManager,
+	conn.watches = workload.Watches{Lock: &c.mu, OnSync: c.refresh}
+	conn.watches.Lifetime, conn.stop = context.WithCancel(c.lifetime)
+	conn.nodeEvents = &events.Recorder{
+		Lifetime: conn.watches.Lifetime, Sink: &typedcorev1.EventSinkImpl{Interface: conn.api.Core.Events("")}, Scheme: clientgoscheme.Scheme, Component: fieldManager,
 	}
 
-	w.conn = c
-	c.nodes = clusters.StartNodeInformer(c.watches, w.cluster, c.api, trimNode, func(before, after *corev1.Node) {
+	c.conn = conn
+	conn.nodes = clusters.StartNodeInformer(conn.watches, c.cluster, conn.api, trimNode, func(before, after *corev1.Node) {
 		if after == nil {
-			w.forgetNode(before)
+			c.forgetNode(before)
 		} else {
-			w.observeNode(after)
+			c.observeNode(after)
 		}
 	})
-	c.daemonSets = workload.StartInformer(c.watches, c.api.Apps.DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
+	conn.daemonSets = workload.StartInformer(conn.watches, conn.api.Apps.DaemonSets(""), "", trimDaemonSet, nil, func(before, after *appsv1.DaemonSet) {
 		if before == nil || after == nil || before.UID != after.UID || before.Generation != after.Generation || !maps.Equal(before.Labels, after.Labels) {
-			w.refresh()
+			c.refresh()
 		}
 	})
 	return nil
 }
 
 // disconnect stops the watches. The gates decide nothing until the next connection has synced.
-func (w *gatedCluster) disconnect() {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.conn != nil {
-		w.conn.stop()
-		w.conn = nil
-		clear(w.written)
-		w.refresh()
+func (c *gatedCluster) disconnect() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.conn != nil {
+		c.conn.stop()
+		c.conn = nil
+		clear(c.written)
+		c.refresh()
 	}
 }
 
 // updateWatches starts the Pod and CSINode watches that the gates need, and stops the others. The caller must
 // hold the lock.
-func (w *gatedCluster) updateWatches() {
-	c, required, needCSINodes := w.conn, sets.New[types.UID](), false
-	for _, g := range w.gates {
+func (c *gatedCluster) updateWatches() {
+	conn, required, needCSINodes := c.conn, sets.New[types.UID](), false
+	for _, g := range c.gates {
 		for _, ds := range g.daemonSets {
 			required.Insert(ds.UID)
 			needCSINodes = needCSINodes || ds.csiDriver != ""
-			if c.pods[ds.UID] == nil {
-				c.pods[ds.UID] = workload.StartInformer(c.watches, c.api.Core.Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
-					func(before, after *cachedPod) { w.enqueue(cmp.Or(after, before).node) })
+			if conn.pods[ds.UID] == nil {
+				conn.pods[ds.UID] = workload.StartInformer(conn.watches, conn.api.Core.Pods(ds.Namespace), metav1.FormatLabelSelector(ds.Spec.Selector), trimPod, podIndexers,
+					func(before, after *cachedPod) { c.enqueue(cmp.Or(after, before).node) })
 			}
 		}
 	}
 
-	for uid, pods := range c.pods {
+	for uid, pods := range conn.pods {
 		if !required.Has(uid) {
 			pods.Stop()
-			delete(c.pods, uid)
+			delete(conn.pods, uid)
 		}
 	}
 	switch {
-	case needCSINodes && c.csiNodes == nil:
-		c.csiNodes = workload.StartInformer(c.watches, c.api.Storage.CSINodes(), "", trimCSINode, nil,
-			func(before, after *storagev1.CSINode) { w.enqueue(cmp.Or(after, before).Name) })
-	case !needCSINodes && c.csiNodes != nil:
-		c.csiNodes.Stop()
-		c.csiNodes = nil
+	case needCSINodes && conn.csiNodes == nil:
+		conn.csiNodes = workload.StartInformer(conn.watches, conn.api.Storage.CSINodes(), "", trimCSINode, nil,
+			func(before, after *storagev1.CSINode) { c.enqueue(cmp.Or(after, before).Name) })
+	case !needCSINodes && conn.csiNodes != nil:
+		conn.csiNodes.Stop()
+		conn.csiNodes = nil
 	}
 }
 
 // informersOf returns the running informers that a gate reads from.
-func (c *connection) informersOf(g *runningGate) []*workload.Informer {
-	all := []*workload.Informer{c.nodes, c.daemonSets}
+func (conn *connection) informersOf(g *runningGate) []*workload.Informer {
+	all := []*workload.Informer{conn.nodes, conn.daemonSets}
 	for _, ds := range g.daemonSets {
-		all = append(all, c.pods[ds.UID])
+		all = append(all, conn.pods[ds.UID])
 		if ds.csiDriver != "" {
-			all = append(all, c.csiNodes)
+			all = append(all, conn.csiNodes)
 		}
 	}
 	return slices.DeleteFunc(all, func(i *workload.Informer) bool { return i == nil })
 }
 
 // watchError returns the error of a failing watch that a gate needs, or nil. The caller must hold the lock.
-func (w *gatedCluster) watchError(g *runningGate) error {
-	if w.conn == nil {
-		return w.connectErr
+func (c *gatedCluster) watchError(g *runningGate) error {
+	if c.conn == nil {
+		return c.connectErr
 	}
-	for _, i := range w.conn.informersOf(g) {
+	for _, i := range c.conn.informersOf(g) {
 		if i.Err != nil {
 			return i.Err
 		}
@@ -172,14 +172,14 @@ func (w *gatedCluster) watchError(g *runningGate) error {
 	return nil
 }
 
-func (c *connection) hasSynced(g *runningGate) bool {
-	return !slices.ContainsFunc(c.informersOf(g), func(i *workload.Informer) bool { return !i.Synced })
+func (conn *connection) hasSynced(g *runningGate) bool {
+	return !slices.ContainsFunc(conn.informersOf(g), func(i *workload.Informer) bool { return !i.Synced })
 }
 
 // listDaemonSets returns the cluster's DaemonSets, sorted by namespace and name.
-func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
+func (conn *connection) listDaemonSets() []*appsv1.DaemonSet {
 	var all []*appsv1.DaemonSet
-	for _, item := range c.daemonSets.Store.List() {
+	for _, item := range conn.daemonSets.Store.List() {
 		all = append(all, item.(*appsv1.DaemonSet))
 	}
 	slices.SortFunc(all, func(a, b *appsv1.DaemonSet) int {
@@ -189,9 +189,9 @@ func (c *connection) listDaemonSets() []*appsv1.DaemonSet {
 }
 
 // agentOn returns the state of a DaemonSet on a Node.
-func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent {
+func (conn *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent {
 	agent := gate.Agent{DaemonSet: ds.DaemonSet, MinReady: ds.minReady}
-	pods, _ := c.pods[ds.UID].Store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
+	pods, _ := conn.pods[ds.UID].Store.(toolscache.Indexer).ByIndex(nodeIndex, node.Name) // This fails only for an unknown index.
 	for _, item := range pods {
 		if pod := item.(*cachedPod); pod.controller == ds.UID {
 			agent.Pods = append(agent.Pods, pod.summary)
@@ -199,7 +199,7 @@ func (c *connection) agentOn(node *corev1.Node, ds requiredDaemonSet) gate.Agent
 	}
 
 	if ds.csiDriver != "" {
-		item, _, _ := c.csiNodes.Store.GetByKey(node.Name)
+		item, _, _ := conn.csiNodes.Store.GetByKey(node.Name)
 		csiNode, _ := item.(*storagev1.CSINode)
 		agent.RequireCSIDriver(ds.csiDriver, csiNode)
 	}

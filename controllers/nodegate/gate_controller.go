@@ -77,7 +77,7 @@ func (r *Reconciler) nextClusterList(ctx context.Context, g selection, clusters 
 	for i := range clusters {
 		cluster := &clusters[i]
 		key := client.ObjectKeyFromObject(cluster)
-		cleanedUp, _ := r.workload(key).cleanupResult(g.UID)
+		cleanedUp, _ := r.gatedCluster(key).cleanupResult(g.UID)
 		switch {
 		case cleanedUp || !cluster.DeletionTimestamp.IsZero():
 			delete(next, cluster.Name)

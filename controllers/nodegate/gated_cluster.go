@@ -82,13 +82,13 @@ type gatedCluster struct {
 
 // newGatedCluster returns a gatedCluster without gates or a connection. Its queue shuts down when ctx ends or stop is
 // called.
-func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
-	w := &gatedCluster{
+func newGatedCluster(ctx context.Context, cluster client.ObjectKey, clk clock.PassiveClock, gateEvents record.EventRecorder, withClient clientFunc) *gatedCluster {
+	c := &gatedCluster{
 		cluster:    cluster,
-		clock:      c,
+		clock:      clk,
 		withClient: withClient,
 		gateEvents: gateEvents,
-		queue:      queue.Small(c, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
+		queue:      queue.Small(clk, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
 		nodes:      map[string]*corev1.Node{},
 		written:    sets.New[string](),
 		readyNodes: sets.New[string](),
@@ -96,36 +96,36 @@ func newGatedCluster(ctx context.Context, cluster client.ObjectKey, c clock.Pass
 	}
 
 	log := ctrl.LoggerFrom(ctx, "controller", ControllerName, "Cluster", klog.KRef(cluster.Namespace, cluster.Name))
-	w.lifetime, w.stop = context.WithCancel(ctrl.LoggerInto(ctx, log))
-	context.AfterFunc(w.lifetime, w.queue.ShutDown)
-	return w
+	c.lifetime, c.stop = context.WithCancel(ctrl.LoggerInto(ctx, log))
+	context.AfterFunc(c.lifetime, c.queue.ShutDown)
+	return c
 }
 
 // setGates replaces the gates that run in the cluster. When it returns, no write of an earlier gate is in flight.
 // A gate that takes over a taint key inherits the state of its predecessor.
-func (w *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selection) {
-	w.writing.Lock()
-	defer w.writing.Unlock()
-	w.mu.Lock()
-	defer w.mu.Unlock()
+func (c *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selection) {
+	c.writing.Lock()
+	defer c.writing.Unlock()
+	c.mu.Lock()
+	defer c.mu.Unlock()
 
 	var gates []*runningGate
 	for _, s := range selections {
-		g := w.gateWithKey(s.key())
+		g := c.gateWithKey(s.key())
 		if g == nil {
 			g = &runningGate{writes: map[types.UID]nodeWrites{}}
 		}
-		g.configure(s, cluster, w.nodes, w.clock.Now())
+		g.configure(s, cluster, c.nodes, c.clock.Now())
 		gates = append(gates, g)
 	}
 
-	w.gates = gates
-	w.refresh()
+	c.gates = gates
+	c.refresh()
 }
 
 // gateWithKey returns the gate that manages a taint key, or nil. The caller must hold the lock.
-func (w *gatedCluster) gateWithKey(key gate.Key) *runningGate {
-	for _, g := range w.gates {
+func (c *gatedCluster) gateWithKey(key gate.Key) *runningGate {
+	for _, g := range c.gates {
 		if g.policy.Key == key {
 			return g
 		}
@@ -137,124 +137,124 @@ func (w *gatedCluster) gateWithKey(key gate.Key) *runningGate {
 // Nodes and DaemonSets have been listed, it only marks the gates as not synced. The caller must hold the lock.
 //
 // It runs when the gates or a DaemonSet change, when a watch has synced, and after a disconnect.
-func (w *gatedCluster) refresh() {
-	for _, g := range w.gates {
+func (c *gatedCluster) refresh() {
+	for _, g := range c.gates {
 		g.synced = false
 	}
 
-	if w.conn == nil {
+	if c.conn == nil {
 		return
 	}
-	if !w.conn.nodes.Synced || !w.conn.daemonSets.Synced {
+	if !c.conn.nodes.Synced || !c.conn.daemonSets.Synced {
 		return
 	}
 
-	for name, node := range w.nodes {
-		_, exists, _ := w.conn.nodes.Store.GetByKey(name)
+	for name, node := range c.nodes {
+		_, exists, _ := c.conn.nodes.Store.GetByKey(name)
 		if !exists {
-			w.forgetNode(node) // It was deleted between two connections.
+			c.forgetNode(node) // It was deleted between two connections.
 		}
 	}
 
-	daemonSets := w.conn.listDaemonSets()
-	for _, g := range w.gates {
+	daemonSets := c.conn.listDaemonSets()
+	for _, g := range c.gates {
 		g.matchDaemonSets(daemonSets)
 	}
 
 	// Turn off each gate whose taint would block a Pod that is needed to remove it.
-	markNotTolerated(withAether(w.gates, daemonSets), w.conn.managerPod)
-	w.updateWatches()
-	for _, g := range w.gates {
-		g.synced = w.conn.hasSynced(g)
+	markNotTolerated(withAether(c.gates, daemonSets), c.conn.managerPod)
+	c.updateWatches()
+	for _, g := range c.gates {
+		g.synced = c.conn.hasSynced(g)
 		if g.synced && !g.store.Initialized.Load() {
 			// maxGated and the deadline depend on the state of all Nodes, so evaluate them before the first write.
-			for _, node := range w.nodes {
-				in := w.input(g, node)
+			for _, node := range c.nodes {
+				in := c.input(g, node)
 				g.store.CompareAndSwap(node.Name, in.State, gate.Decide(in).State)
 			}
 			g.store.Initialized.Store(true)
 		}
 	}
-	w.enqueueAll()
+	c.enqueueAll()
 }
 
 // observeNode stores a version of a Node, and enqueues the Node if that can change a decision. The caller must
 // hold the lock.
-func (w *gatedCluster) observeNode(node *corev1.Node) {
-	previous := w.nodes[node.Name]
-	if w.written.Has(node.Name) && gate.IsOlder(node.ResourceVersion, previous.ResourceVersion) {
+func (c *gatedCluster) observeNode(node *corev1.Node) {
+	previous := c.nodes[node.Name]
+	if c.written.Has(node.Name) && gate.IsOlder(node.ResourceVersion, previous.ResourceVersion) {
 		return // The watch has not caught up with this controller's own write.
 	}
 	if previous != nil && previous.UID != node.UID {
-		w.forgetNode(previous)
+		c.forgetNode(previous)
 	}
 
-	w.written.Delete(node.Name)
-	w.nodes[node.Name] = node
+	c.written.Delete(node.Name)
+	c.nodes[node.Name] = node
 
 	if util.IsNodeReady(node) {
-		if w.readyNodes.Len() == 0 {
-			w.enqueueAll() // Gates add no taint while no Node is Ready, so each decision may change now.
+		if c.readyNodes.Len() == 0 {
+			c.enqueueAll() // Gates add no taint while no Node is Ready, so each decision may change now.
 		}
-		w.readyNodes.Insert(node.Name)
+		c.readyNodes.Insert(node.Name)
 	} else {
-		w.readyNodes.Delete(node.Name)
+		c.readyNodes.Delete(node.Name)
 	}
 
-	for _, g := range w.gates {
+	for _, g := range c.gates {
 		if previous == nil || g.policy.NodeChanged(previous, node) {
-			g.observe(node, w.clock.Now())
-			w.enqueue(node.Name)
+			g.observe(node, c.clock.Now())
+			c.enqueue(node.Name)
 		}
 	}
 }
 
 // forgetNode removes the state of a deleted Node. The caller must hold the lock.
-func (w *gatedCluster) forgetNode(node *corev1.Node) {
-	delete(w.nodes, node.Name)
-	w.written.Delete(node.Name)
-	w.readyNodes.Delete(node.Name)
-	for _, g := range w.gates {
+func (c *gatedCluster) forgetNode(node *corev1.Node) {
+	delete(c.nodes, node.Name)
+	c.written.Delete(node.Name)
+	c.readyNodes.Delete(node.Name)
+	for _, g := range c.gates {
 		g.store.Forget(node)
 		delete(g.writes, node.UID)
-		w.enqueueIfPeersChanged(g)
+		c.enqueueIfPeersChanged(g)
 	}
 }
 
-func (w *gatedCluster) enqueue(node string) {
-	w.queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Name: node}})
+func (c *gatedCluster) enqueue(node string) {
+	c.queue.Add(reconcile.Request{NamespacedName: client.ObjectKey{Name: node}})
 }
 
-func (w *gatedCluster) enqueueAll() {
-	for name := range w.nodes {
-		w.enqueue(name)
+func (c *gatedCluster) enqueueAll() {
+	for name := range c.nodes {
+		c.enqueue(name)
 	}
 }
 
 // enqueueIfPeersChanged enqueues a gate's unready Nodes if their deadlines may have to start or stop. The caller must
 // hold the lock.
-func (w *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
+func (c *gatedCluster) enqueueIfPeersChanged(g *runningGate) {
 	if !g.store.PeersChanged() {
 		return
 	}
-	for name, node := range w.nodes {
+	for name, node := range c.nodes {
 		state, _ := g.store.Get(node)
 		if state.Eligible && !state.AgentReady {
-			w.enqueue(name)
+			c.enqueue(name)
 		}
 	}
 }
 
 // input collects the facts for the decision of a synced gate about a Node. The caller must hold the lock.
-func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
+func (c *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in := gate.Input{
 		Policy:           g.policy,
 		Node:             g.withDryRunApplied(node),
-		Now:              w.clock.Now(),
+		Now:              c.clock.Now(),
 		Requirements:     g.requirements,
 		DaemonSetMissing: len(g.notFound) > 0,
 		NotTolerated:     g.notTolerated != "",
-		ColdStart:        w.readyNodes.Len() == 0,
+		ColdStart:        c.readyNodes.Len() == 0,
 		Held:             taints.IsHeld(node),
 	}
 
@@ -264,7 +264,7 @@ func (w *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in.ClusterDaemonSets = g.clusterDaemonSets
 	in.Counts, _ = g.store.Summarize(g.policy, in.Now)
 	for _, ds := range g.daemonSets {
-		in.Agents = append(in.Agents, w.conn.agentOn(node, ds))
+		in.Agents = append(in.Agents, c.conn.agentOn(node, ds))
 	}
 	return in
 }

@@ -38,13 +38,13 @@ func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluste
 	if err != nil {
 		return nil, err
 	}
-	return r.workload(client.ObjectKeyFromObject(cluster)).pendingGates(gates, cluster, node), nil
+	return r.gatedCluster(client.ObjectKeyFromObject(cluster)).pendingGates(gates, cluster, node), nil
 }
 
-// pendingGates implements PendingGates for the gates of the Cluster's namespace. w may be nil.
-func (w *gatedCluster) pendingGates(gates []selection, cluster *clusterv1.Cluster, node *corev1.Node) (pending []string) {
+// pendingGates implements PendingGates for the gates of the Cluster's namespace. c may be nil.
+func (c *gatedCluster) pendingGates(gates []selection, cluster *clusterv1.Cluster, node *corev1.Node) (pending []string) {
 	for key, g := range keyOwners(gates, cluster) {
-		if !g.Spec.DryRun && !key.Tainted(node) && !w.needsNoTaint(g, node) {
+		if !g.Spec.DryRun && !key.Tainted(node) && !c.needsNoTaint(g, node) {
 			pending = append(pending, g.Name)
 		}
 	}
@@ -52,22 +52,22 @@ func (w *gatedCluster) pendingGates(gates []selection, cluster *clusterv1.Cluste
 	return pending
 }
 
-// needsNoTaint reports whether a gate has seen the Node and has no taint to add to it. w may be nil.
-func (w *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
-	if w == nil {
+// needsNoTaint reports whether a gate has seen the Node and has no taint to add to it. c may be nil.
+func (c *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
+	if c == nil {
 		return false
 	}
 
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	g, cached := w.gateWithKey(s.key()), w.nodes[node.Name]
-	if !g.runs(s) || w.watchError(g) != nil {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	g, cached := c.gateWithKey(s.key()), c.nodes[node.Name]
+	if !g.runs(s) || c.watchError(g) != nil {
 		return false
 	}
 	if cached == nil || cached.UID != node.UID || gate.IsOlder(cached.ResourceVersion, node.ResourceVersion) {
 		return false
 	}
 
-	d := gate.Decide(w.input(g, cached))
+	d := gate.Decide(c.input(g, cached))
 	return d.AddReason == "" && d.Phase != gate.PhaseColdStart
 }

@@ -38,8 +38,8 @@ type nodeProblem struct {
 
 // countNodes adds a gate's Nodes to the counts of r, and returns their most important problems. The caller must
 // hold the lock.
-func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []nodeProblem) {
-	for _, node := range w.nodes {
+func (c *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []nodeProblem) {
+	for _, node := range c.nodes {
 		p := nodeProblem{node: node}
 		switch state, _ := g.store.Get(node); {
 		case !state.GatedSince.IsZero():
@@ -47,7 +47,7 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 			if !g.object.Spec.DryRun {
 				p.since.Time = state.WaitingSince().Truncate(time.Second)
 			}
-			r.longestGated = max(r.longestGated, state.GatedFor(w.clock.Now()))
+			r.longestGated = max(r.longestGated, state.GatedFor(c.clock.Now()))
 			if p.reason = v1alpha1.GateNodeGatedReason; !g.synced {
 				p.message = "The Node had the taint when it was last read"
 			}
@@ -76,7 +76,7 @@ func (w *gatedCluster) countNodes(g *runningGate, r *clusterReport) (problems []
 	problems = problems[:min(len(problems), maxProblems)]
 	for i, p := range problems {
 		if p.message == "" {
-			problems[i].in = new(w.input(g, p.node))
+			problems[i].in = new(c.input(g, p.node))
 		}
 	}
 	return problems

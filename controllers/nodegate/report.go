@@ -64,8 +64,8 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 		return report
 	}
 
-	w := r.workload(key)
-	synced, syncErr := w.report(g, report)
+	c := r.gatedCluster(key)
+	synced, syncErr := c.report(g, report)
 	unreachable := ""
 	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
 		unreachable = "The Cluster is unreachable, so the taint is neither added nor removed: " + r.Clusters.WhyUnreachable(ctx, key)
@@ -76,7 +76,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 	switch owner, owned := keyOwners(all, cluster)[g.key()]; {
 	case !g.selects(cluster):
 		message := cmp.Or(unreachable, "The taint is being removed from all Nodes")
-		if _, err := w.cleanupResult(g.UID); isPaused(cluster, g) {
+		if _, err := c.cleanupResult(g.UID); isPaused(cluster, g) {
 			message = paused
 		} else if err != nil && unreachable == "" {
 			message = fmt.Sprintf("The taint could not be removed: %v", err)
@@ -103,12 +103,12 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 }
 
 // report adds a gate's Nodes and problems to r. If the cluster is not watched, it adds the last known state. It
-// returns whether the gate runs with its current spec, and the error of a failing watch. w may be nil.
-func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err error) {
-	if w == nil {
+// returns whether the gate runs with its current spec, and the error of a failing watch. c may be nil.
+func (c *gatedCluster) report(s selection, r *clusterReport) (synced bool, err error) {
+	if c == nil {
 		return false, nil
 	}
-	nodes, synced, err := w.snapshot(s, r)
+	nodes, synced, err := c.snapshot(s, r)
 	for _, n := range nodes {
 		if pod, message := n.explain(); message != "" {
 			r.problems = append(r.problems, v1alpha1.NodeGateProblem{Cluster: r.cluster, Node: n.node.Name, Pod: pod, Reason: n.reason, Since: n.since, Message: message})
@@ -118,10 +118,10 @@ func (w *gatedCluster) report(s selection, r *clusterReport) (synced bool, err e
 }
 
 // snapshot implements the part of report that needs the lock. It returns the Node problems that the status can hold.
-func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProblem, synced bool, err error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	g := w.gateWithKey(s.key())
+func (c *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProblem, synced bool, err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	g := c.gateWithKey(s.key())
 	if g == nil || g.object.UID != s.UID {
 		return nil, false, nil
 	}
@@ -134,14 +134,14 @@ func (w *gatedCluster) snapshot(s selection, r *clusterReport) (nodes []nodeProb
 		r.addProblem(v1alpha1.GateNotToleratedReason, g.notTolerated)
 	}
 
-	nodes = w.countNodes(g, r)
+	nodes = c.countNodes(g, r)
 	if s.Spec.DryRun {
-		w.reportKeptTaints(g, r)
-		w.reportBlockedDaemonSets(g, r)
+		c.reportKeptTaints(g, r)
+		c.reportBlockedDaemonSets(g, r)
 	} else if r.gated == r.nodes() {
-		w.reportAllGated(g, r)
+		c.reportAllGated(g, r)
 	}
-	return nodes, g.runs(s), w.watchError(g)
+	return nodes, g.runs(s), c.watchError(g)
 }
 
 // allGatedWarningAfter is how long all Nodes may be gated before a Warning is emitted. Every Node is gated for a
@@ -151,11 +151,11 @@ const allGatedWarningAfter = 5 * time.Minute
 const allGatedRemedy = "See status.problems for the Pods that they wait for"
 
 // reportAllGated reports that every Node is gated, unless they are all off. The caller must hold the lock.
-func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
+func (c *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
 	var waits []time.Duration
-	for _, node := range w.nodes {
+	for _, node := range c.nodes {
 		if state, _ := g.store.Get(node); state.Eligible && !gate.IsUnreachable(node) {
-			waits = append(waits, state.Startup.Waited(w.clock.Now()))
+			waits = append(waits, state.Startup.Waited(c.clock.Now()))
 		}
 	}
 	switch {
@@ -169,9 +169,9 @@ func (w *gatedCluster) reportAllGated(g *runningGate, r *clusterReport) {
 }
 
 // reportKeptTaints reports the Nodes on which a dry run leaves a real taint. The caller must hold the lock.
-func (w *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
+func (c *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
 	var names []string
-	for name, node := range w.nodes {
+	for name, node := range c.nodes {
 		if g.policy.Key.Tainted(node) && !g.policy.Key.TaintedByNodeGate(node) {
 			names = append(names, name)
 		}
@@ -184,9 +184,9 @@ func (w *gatedCluster) reportKeptTaints(g *runningGate, r *clusterReport) {
 
 // reportBlockedDaemonSets reports the DaemonSets that the taint would keep off new Nodes like the current ones. A dry
 // run blocks none of them, so no Node waits long enough to show the problem. The caller must hold the lock.
-func (w *gatedCluster) reportBlockedDaemonSets(g *runningGate, r *clusterReport) {
+func (c *gatedCluster) reportBlockedDaemonSets(g *runningGate, r *clusterReport) {
 	var eligible []*corev1.Node
-	for _, node := range w.nodes {
+	for _, node := range c.nodes {
 		if state, _ := g.store.Get(node); state.Eligible {
 			eligible = append(eligible, node)
 		}

@@ -70,29 +70,29 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 
 	var verdict gate.Verdict
 	for _, g := range gates {
-		verdict = verdict.Or(r.workload(key).judge(g, node))
+		verdict = verdict.Or(r.gatedCluster(key).judge(g, node))
 	}
 	return verdict, nil
 }
 
-// judge returns the verdict of one gate on a Node. w may be nil.
-func (w *gatedCluster) judge(s selection, name string) gate.Verdict {
-	if w == nil {
+// judge returns the verdict of one gate on a Node. c may be nil.
+func (c *gatedCluster) judge(s selection, name string) gate.Verdict {
+	if c == nil {
 		return gate.Verdict{Standing: gate.Connecting}
 	}
 
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	g := w.gateWithKey(s.key())
-	node := w.nodes[name]
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	g := c.gateWithKey(s.key())
+	node := c.nodes[name]
 	switch {
-	case g != nil && w.watchError(g) != nil:
+	case g != nil && c.watchError(g) != nil:
 		return gate.Verdict{Standing: gate.Pending, Message: "NodeGate " + s.Name + " cannot watch the Cluster. Check the status of the NodeGate"}
 	case !g.runs(s):
 		return gate.Verdict{Standing: gate.Connecting}
 	case node == nil:
 		return gate.Verdict{Standing: gate.Pending, Message: "NodeGate " + s.Name + " has not found the Node"}
 	default:
-		return gate.Judge(w.input(g, node), g.paused)
+		return gate.Judge(c.input(g, node), g.paused)
 	}
 }
