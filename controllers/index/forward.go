@@ -17,7 +17,7 @@ limitations under the License.
 // Package index exports the field indexes of the manager's cache, and the event mappings and predicates that
 // several controllers share.
 //
-// This package is kept only for existing programs. New programs should call controllers.Setup, which adds the indexes.
+// Deprecated: Call controllers.Setup, which adds the indexes. This package is kept only for existing programs.
 package index
 
 import (

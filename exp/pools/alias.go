@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package pools exports the controller that scales MachineDeployments and MachinePools on a schedule.
 //
-// This package is kept only for existing programs. New programs should call controllers.Setup.
+// Deprecated: Call controllers.Setup. This package is kept only for existing programs.
 package pools
 
 import (

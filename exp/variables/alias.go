@@ -17,7 +17,7 @@ limitations under the License.
 // Package variables reads this provider's topology variables from a ClusterClass-based Cluster. As with every
 // Cluster API variable, a pool's override replaces the whole Cluster-wide value.
 //
-// This package is kept only for existing programs. It forwards to an internal package, and gets no new names.
+// Deprecated: This package is kept only for existing programs. It forwards to an internal package, and gets no new names.
 package variables
 
 import (

@@ -35,7 +35,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
@@ -177,9 +178,9 @@ func patchPools(ctx context.Context, env *environment.Environment, n int) error 
 			patch.SetName(poolName(i))
 			patch.SetAnnotations(map[string]string{
 				clusterv1.AutoscalerMinSizeAnnotation: "0", clusterv1.AutoscalerMaxSizeAnnotation: "20",
-				pools.RecordAnnotation: "0-20 since " + time.Now().UTC().Format(time.RFC3339),
+				sizing.RecordAnnotation: "0-20 since " + time.Now().UTC().Format(time.RFC3339),
 			})
-			return env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(patch), client.ForceOwnership, client.FieldOwner(pools.FieldManager))
+			return env.Client.Apply(ctx, client.ApplyConfigurationFromUnstructured(patch), client.ForceOwnership, client.FieldOwner(ownership.FieldManager))
 		})
 	}
 	return group.Wait()

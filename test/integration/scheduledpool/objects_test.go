@@ -32,7 +32,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -84,7 +83,7 @@ func replicas(md *clusterv1.MachineDeployment) func(Gomega) int32 {
 // becomes waits until ReplicasScheduled is Status/Reason for the current generation, which shows that the controller has seen all earlier changes.
 func becomes(md *clusterv1.MachineDeployment, is string) {
 	GinkgoHelper()
-	Eventually(expectations.Condition(ctx, env.Client, md, pools.ReplicasScheduledCondition)).Should(Equal(is))
+	Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(Equal(is))
 }
 
 // nodes returns the Node names of a pool's Machines. Every Machine must have a Node.

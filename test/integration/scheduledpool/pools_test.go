@@ -30,8 +30,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -65,9 +67,9 @@ var _ = Describe("A pool with the schedule variable", func() {
 		becomes(md, outOfWindow)
 		Eventually(nodes("office")).Should(HaveLen(1))
 
-		Eventually(expectations.Events(ctx, env.Client, md, pools.ScaledEvent)).Should(ConsistOf(
+		Eventually(expectations.Events(ctx, env.Client, md, pool.ScaledEvent)).Should(ConsistOf(
 			HavePrefix("Scaled from 1 to 3: Active until "), HavePrefix("Scaled from 3 to 1: Inactive until ")))
-		Expect(expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.FieldManager == pools.FieldManager },
+		Expect(expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.FieldManager == ownership.FieldManager },
 			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "one initial write, and one for each transition")
 	})
 
@@ -79,7 +81,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 
 		restart(func() { now.Jump(closing.Add(time.Minute)) })
 		Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Annotations",
-			HaveKeyWithValue(pools.RecordAnnotation, "1 since "+closing.UTC().Format(time.RFC3339))))
+			HaveKeyWithValue(sizing.RecordAnnotation, "1 since "+closing.UTC().Format(time.RFC3339))))
 		Expect(had()).To(Equal([]int32{1}), "a window that was missed entirely is skipped")
 
 		restart(func() { now.Jump(opening.Add(24*time.Hour + time.Minute)) })
@@ -114,17 +116,17 @@ var _ = Describe("A pool with the schedule variable", func() {
 		had := numbers(md)
 
 		editPool("variable", expectations.Override(variables.Schedule, `{daysOfWeek: [monday], hoursOfDay: ["9"], replicas: {inside: 1, outside: 1}}`))
-		becomes(md, "False/"+pools.InvalidScheduleReason)
-		Eventually(expectations.Events(ctx, env.Client, md, pools.InvalidScheduleReason)).Should(
+		becomes(md, "False/"+sizing.InvalidScheduleReason)
+		Eventually(expectations.Events(ctx, env.Client, md, sizing.InvalidScheduleReason)).Should(
 			ConsistOf(ContainSubstring("variable schedule of MachineDeployment variable.daysOfWeek")))
 
 		editPool("variable", expectations.Override(variables.Schedule, ""))
 		Eventually(func(g Gomega) *metav1.Condition {
-			return conditions.Get(expectations.Get(ctx, env.Client, md)(g), pools.ReplicasScheduledCondition)
+			return conditions.Get(expectations.Get(ctx, env.Client, md)(g), pool.ReplicasScheduledCondition)
 		}).Should(BeNil())
 		applyAgain("variable", md)
-		Expect(md.Annotations).NotTo(HaveKey(pools.RecordAnnotation))
-		Expect(md.ManagedFields).NotTo(ContainElement(HaveField("Manager", pools.FieldManager)))
+		Expect(md.Annotations).NotTo(HaveKey(sizing.RecordAnnotation))
+		Expect(md.ManagedFields).NotTo(ContainElement(HaveField("Manager", ownership.FieldManager)))
 		Expect(had()).To(Equal([]int32{2}))
 	})
 })
@@ -152,8 +154,8 @@ var _ = Describe("A scheduled pool that others also scale", expectations.Periodi
 	It("keeps the topology's replicas, and loses no Machine when they are removed from the topology", func() {
 		opening, closing := window()
 		md := addPool("pinned", scheduled(opening, closing, 1, 3), pinned(2))
-		becomes(md, "False/"+pools.ReplicasPinnedReason)
-		Eventually(expectations.Events(ctx, env.Client, md, pools.ReplicasPinnedReason)).Should(
+		becomes(md, "False/"+sizing.ReplicasPinnedReason)
+		Eventually(expectations.Events(ctx, env.Client, md, sizing.ReplicasPinnedReason)).Should(
 			ConsistOf(ContainSubstring("remove spec.topology.workers.machineDeployments[pinned].replicas from Cluster pools")))
 		Eventually(nodes("pinned")).Should(HaveLen(2))
 		before := nodes("pinned")(Default)
@@ -171,10 +173,10 @@ var _ = Describe("A scheduled pool that others also scale", expectations.Periodi
 	It("follows the schedule once the topology's replicas are removed, even while the ClusterClass is paused", func() {
 		opening, closing := window()
 		md := addPool("held", scheduled(opening, closing, 1, 3), pinned(2))
-		becomes(md, "False/"+pools.ReplicasPinnedReason)
+		becomes(md, "False/"+sizing.ReplicasPinnedReason)
 		scale(md, 3, "kubectl")
 		Eventually(func(g Gomega) bool {
-			return replicas(md)(g) == 2 && fields.Managers(md, "spec", "replicas").Has(pools.FieldManager)
+			return replicas(md)(g) == 2 && fields.Managers(md, "spec", "replicas").Has(ownership.FieldManager)
 		}).Should(BeTrue(), "Cluster API restores the replicas, and the schedule co-owns the field again")
 
 		had := numbers(md)

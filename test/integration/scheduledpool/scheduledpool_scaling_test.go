@@ -29,8 +29,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/pools"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
@@ -140,7 +140,7 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 		Eventually(both).Should(Equal("2, 2 in 0-4"))
 		for _, md := range []client.Object{fixed, autoscaled} {
 			Expect(md.GetAnnotations()).NotTo(HaveKey(HavePrefix("5spot.finos.org/")))
-			Expect(md.GetManagedFields()).NotTo(ContainElement(HaveField("Manager", pools.FieldManager)))
+			Expect(md.GetManagedFields()).NotTo(ContainElement(HaveField("Manager", ownership.FieldManager)))
 		}
 	})
 
