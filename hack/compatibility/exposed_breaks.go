@@ -30,7 +30,7 @@ var hiddenName = regexp.MustCompile(`<\w[^<> ]*>`)
 
 // exposedBreaks compares two results of [listExposed]. A hidden type is compared with the type that has its place in a
 // signature now, so it can move or get another name. A new public signature with a hidden type is a break too,
-// because it would freeze that type.
+// because it would freeze that type. So is a new member of a frozen type that mentions a further hidden type.
 func exposedBreaks(was, is string) ([]string, error) {
 	c := comparison{before: parseList(was), now: parseList(is), successors: map[string]string{}}
 	for _, name := range slices.Sorted(maps.Keys(c.before)) {
@@ -46,6 +46,8 @@ func exposedBreaks(was, is string) ([]string, error) {
 			c.breaks = append(c.breaks, fmt.Sprintf("%s is new and exposes %s: unexport it, or use a public type", name, exposed))
 		}
 	}
+
+	c.checkNewMembers()
 	return c.breaks, nil
 }
 
@@ -90,4 +92,35 @@ func (c *comparison) compareType(oldType, newType string) {
 			c.compareEntry(name, newType+member)
 		}
 	}
+}
+
+// checkNewMembers adds a break for each new member of a frozen type that mentions a hidden type that is not frozen.
+func (c *comparison) checkNewMembers() {
+	frozen := c.frozenTypes()
+	isFurther := func(hidden string) bool { return frozen[hidden] == "" }
+	for _, name := range slices.Sorted(maps.Keys(c.now)) {
+		owner := hiddenName.FindString(name)
+		releasedOwner, isFrozen := frozen[owner]
+		if !isFrozen || c.before[releasedOwner+strings.TrimPrefix(name, owner)] != "" {
+			continue
+		}
+
+		mentioned := hiddenName.FindAllString(c.now[name], -1)
+		if i := slices.IndexFunc(mentioned, isFurther); i >= 0 {
+			c.breaks = append(c.breaks, fmt.Sprintf("%s is new and exposes %s, which the next release would freeze: "+
+				"unexport the member, or replace it with a function of its package", name, mentioned[i]))
+		}
+	}
+}
+
+// frozenTypes maps the current name of each released hidden type to its released name. A type to which no unchanged
+// signature leads has no successor, and is assumed to have kept its name.
+func (c *comparison) frozenTypes() map[string]string {
+	frozen := map[string]string{}
+	for _, name := range slices.Sorted(maps.Keys(c.before)) {
+		if hiddenName.FindString(name) == name {
+			frozen[cmp.Or(c.successors[name], name)] = name
+		}
+	}
+	return frozen
 }

@@ -69,6 +69,27 @@ func TestExposedBreaksFollowsPublicSignaturesIntoInternalTypes(t *testing.T) {
 		"a new public function":        {[]string{"type Cover", "func New() *bulb.Bulb; type Cover"}, "^lamp.New is new and exposes <internal/bulb.Bulb>"},
 		"a new public field":           {[]string{"Spare bulb", "Spare, Old bulb"}, "^lamp.Lamp.Old is new and exposes"},
 
+		"a method with a further type": {
+			[]string{"type Socket", "func (Bulb) Tag(Socket) Unreachable; type Socket"},
+			"^<internal/bulb.Bulb>.Tag is new and exposes <internal/bulb.Unreachable>, .*: unexport the member, or replace it with a function of its package$",
+		},
+		"a field with a further type": {
+			[]string{"Volts int", "Volts int; Tag *Unreachable"},
+			"^<internal/bulb.Socket>.Tag is new and exposes <internal/bulb.Unreachable>.*$",
+		},
+		"a further type after a move": {
+			[]string{"bulb", "led", "Volts int", "Volts int; Tag Unreachable"},
+			"^<internal/led.Socket>.Tag is new and exposes <internal/led.Unreachable>.*$",
+		},
+		"a further type beside another break": {
+			[]string{"size int", "size, pins int", "Volts int", "Volts int; Tag Unreachable"},
+			"^<internal/bulb.Bulb>.Socket changed.*\n<internal/bulb.Socket>.Tag is new and exposes <internal/bulb.Unreachable>.*$",
+		},
+
+		"a member with a frozen type":              {[]string{"Volts int", "Volts int; Bulb *Bulb"}, "^$"},
+		"an unexported member with a further type": {[]string{"Volts int", "Volts int; tag Unreachable"}, "^$"},
+		"a function with a further type":           {[]string{"type Socket", "func Tag(Bulb) Unreachable; type Socket"}, "^$"},
+
 		"a move":                    {[]string{"bulb", "led"}, "^$"},
 		"a renamed type":            {[]string{"Dimmer", "Knob"}, "^$"},
 		"a renamed parameter":       {[]string{"size", "width"}, "^$"},
