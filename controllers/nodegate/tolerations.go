@@ -32,7 +32,7 @@ import (
 func withAether(gates []*runningGate, all []*appsv1.DaemonSet) []*runningGate {
 	for _, ds := range all {
 		if client.ObjectKeyFromObject(ds) == gate.AetherDaemonSet {
-			aether := &runningGate{object: &v1alpha1.NodeGate{}, policy: gate.Policy{Key: gate.Aether, AgentRemovesTaint: true}, daemonSets: []requiredDaemonSet{{DaemonSet: ds}}}
+			aether := &runningGate{object: &v1alpha1.NodeGate{}, policy: gate.Policy{Key: gate.Aether, IsAetherGuard: true}, daemonSets: []requiredDaemonSet{{DaemonSet: ds}}}
 			return append([]*runningGate{aether}, gates...)
 		}
 	}
@@ -46,7 +46,7 @@ func markNotTolerated(gates []*runningGate, managerPod *corev1.Pod) {
 	var tainting []*runningGate
 	for _, g := range gates {
 		g.notTolerated = ""
-		if blocked := blockedWorkload(g, tainting, managerPod); blocked != "" && !g.policy.AgentRemovesTaint {
+		if blocked := blockedWorkload(g, tainting, managerPod); blocked != "" && !g.policy.IsAetherGuard {
 			g.notTolerated = fmt.Sprintf("%s does not tolerate the taint, so the NodeGate taints no Node. "+
 				"Add the toleration {key: %s, operator: Exists} to its Pod template", blocked, g.policy.Key)
 		} else if !g.object.Spec.DryRun {
@@ -81,7 +81,7 @@ func blockedWorkload(g *runningGate, older []*runningGate, managerPod *corev1.Po
 }
 
 func (g *runningGate) displayName() string {
-	if g.policy.AgentRemovesTaint {
+	if g.policy.IsAetherGuard {
 		return "Aether, whose tolerations are restricted by an AetherAddon's spec.agent.tolerations or by the mesh's chart,"
 	}
 	return "NodeGate " + g.object.Name

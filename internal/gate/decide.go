@@ -106,11 +106,11 @@ type Decision struct {
 // Decide determines whether to add or remove a Node's startup taint. The caller writes the taint, and stores the
 // returned state for the next call.
 //
-// AgentRemovesTaint is true for Aether's guard and false for a NodeGate. Only a NodeGate has a deadline.
+// Only a NodeGate has a deadline.
 func Decide(in Input) Decision {
 	agents := in.eligibleAgents()
 	d := in.collectEvidence(agents)
-	if !in.AgentRemovesTaint {
+	if !in.IsAetherGuard {
 		in.trackWait(&d.State, agents)
 	}
 
@@ -213,7 +213,7 @@ func (in Input) wasInUseBeforeRequirement(s NodeState, agents []Agent) bool {
 func (in Input) needsStartupTaint(d Decision) bool {
 	startup := d.State.Startup
 	switch {
-	case in.AgentRemovesTaint:
+	case in.IsAetherGuard:
 		return startup.NeedsTaint(in.Now) // Aether's guard taints once per start, and only within startupWindow.
 	case d.State.removals > 0:
 		return false // Someone else has removed the taint, so the grace period applies.
@@ -232,7 +232,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Duration) {
 	addedByGate := in.Key.TaintedByGate(in.Node)
 	guardMayRemove := addedByGate && d.Phase == PhaseNotEligible
-	if in.AgentRemovesTaint && !guardMayRemove {
+	if in.IsAetherGuard && !guardMayRemove {
 		// The guard removes only its own taint, and only if no agent will. If another controller added the taint,
 		// that controller would probably add it back.
 		return false, 0
@@ -259,7 +259,7 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 // graceEnd returns when the grace period of a Node without a Ready agent ends. Some agents remove the taint
 // before their Pod is Ready. That restarts the grace period, and each further removal doubles it.
 func (in Input) graceEnd(s NodeState) time.Time {
-	if in.AgentRemovesTaint || s.removals == 0 {
+	if in.IsAetherGuard || s.removals == 0 {
 		return s.MissingSince.Add(in.GracePeriod)
 	}
 

@@ -121,13 +121,13 @@ func (in Input) eligibleAgents() []Agent {
 	return eligible
 }
 
-// shouldRun reports whether an agent should run on the Node. Aether's guard (AgentRemovesTaint) asks only whether the
-// DaemonSet would place a Pod there. A NodeGate also counts a Pod that is already bound.
+// shouldRun reports whether an agent should run on the Node. Aether's guard asks only whether the DaemonSet
+// would place a Pod there. A NodeGate also counts a Pod that is already bound.
 func (in Input) shouldRun(agent Agent) bool {
 	switch {
 	case !agent.DaemonSet.DeletionTimestamp.IsZero():
 		return false
-	case in.AgentRemovesTaint:
+	case in.IsAetherGuard:
 		return ShouldRunAgent(agent.DaemonSet, WithoutTemporaryTaints(in.Node))
 	default:
 		return in.Key.WaitsFor(agent, in.Node)

@@ -37,9 +37,9 @@ type Policy struct {
 	GracePeriod time.Duration
 	// MaxGated is the number or percentage of gated Nodes at which failing agents cause no more taints.
 	MaxGated intstr.IntOrString
-	// AgentRemovesTaint is true for Aether. Otherwise the gate itself removes the taint, regardless of who
-	// added it.
-	AgentRemovesTaint bool
+	// IsAetherGuard is false for a NodeGate. The guard leaves the removal of the taint to Aether's agent, while a
+	// NodeGate removes the taint itself, regardless of who added it.
+	IsAetherGuard bool
 
 	// The remaining fields are set only for a NodeGate.
 
@@ -57,7 +57,7 @@ type Policy struct {
 
 // AetherPolicy returns the Policy of Aether's guard.
 func AetherPolicy(maxGated intstr.IntOrString) Policy {
-	return Policy{Key: Aether, GracePeriod: DefaultGracePeriod, MaxGated: maxGated, AgentRemovesTaint: true}
+	return Policy{Key: Aether, GracePeriod: DefaultGracePeriod, MaxGated: maxGated, IsAetherGuard: true}
 }
 
 // Limit converts MaxGated to a number of Nodes, given the total number. A percentage is rounded up.
@@ -91,7 +91,7 @@ func (p Policy) Deadline() time.Duration { return cmp.Or(p.Timeout, OutageDelay)
 
 // Exclusion explains why the user has excluded a Node from a NodeGate, or returns "".
 func (p Policy) Exclusion(node *corev1.Node) string {
-	if p.AgentRemovesTaint {
+	if p.IsAetherGuard {
 		return "" // Aether's guard has no exclusions.
 	}
 

@@ -277,7 +277,7 @@ func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOu
 	defer store.mu.Unlock()
 
 	allAgentsDown := store.counts.Nodes >= outageMinNodes && store.counts.ReadyNodes <= 0
-	if !policy.AgentRemovesTaint || !allAgentsDown {
+	if !policy.IsAetherGuard || !allAgentsDown {
 		store.noAgentSince = time.Time{}
 		return store.counts, false
 	}
