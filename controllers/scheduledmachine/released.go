@@ -33,11 +33,15 @@ type ReclaimReconciler = reclaim.Reconciler
 
 // Validate repeats the admission checks, for clusters whose CRD or admission policy is outdated or
 // missing. Each error names the field and explains how to fix it.
+//
+// Deprecated: Only Go programs written for an earlier release call it.
 func Validate(sm *v1alpha1.ScheduledMachine) field.ErrorList { return inputs.Validate(sm) }
 
 // Leaving reports whether a ScheduledMachine's Machine should be shut down at the given time, with or
 // without a grace period. The machine must belong to sm, and cluster is nil if the Cluster does not exist.
 // Leaving has no side effects.
+//
+// Deprecated: Only Go programs written for an earlier release call it.
 func Leaving(sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine, now time.Time) bool {
 	return inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}.Leaving(now)
 }
