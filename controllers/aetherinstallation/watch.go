@@ -19,13 +19,11 @@ package aetherinstallation
 import (
 	"context"
 	"fmt"
-	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -33,7 +31,6 @@ import (
 	utiljson "k8s.io/apimachinery/pkg/util/json"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/client-go/util/workqueue"
-	ctrlcache "sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
@@ -174,19 +171,4 @@ func (r *Reconciler) cachedInventory(ctx context.Context, s *scope) (*inventory,
 		return nil, apierrors.NewTimeoutError("the workload cluster's watch cache has not synced yet", 0)
 	}
 	return s.state.cache.inventory(), nil
-}
-
-// CacheOf returns an empty map. It used to restrict the ClusterCache to Aether's objects.
-//
-// Deprecated: Aether's objects are no longer read from the ClusterCache.
-func CacheOf() map[client.Object]ctrlcache.ByObject { return map[client.Object]ctrlcache.ByObject{} }
-
-// KeepOurFields is a cache transform that drops all managedFields entries except this controller's.
-//
-// Deprecated: Aether's objects are no longer read from the ClusterCache.
-func KeepOurFields(in any) (any, error) {
-	if o, err := meta.Accessor(in); err == nil && o.GetManagedFields() != nil {
-		o.SetManagedFields(slices.DeleteFunc(slices.Clone(o.GetManagedFields()), func(entry metav1.ManagedFieldsEntry) bool { return !isAppliedEntry(entry) }))
-	}
-	return in, nil
 }

@@ -23,13 +23,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
-
-// ReclaimReconciler configures FINOS 5-Spot's reclaim agent, and turns its requests into ScheduleOverrides. Programs that
-// embed it should call controllers.Setup.
-type ReclaimReconciler = reclaim.Reconciler
 
 // Validate repeats the admission checks, for clusters whose CRD or admission policy is outdated or
 // missing. Each error names the field and explains how to fix it.
