@@ -39,11 +39,13 @@ var _ = Describe("A ScheduledMachine with deprecated provider kinds", func() {
 			}
 		}
 		const kubeadm = "{bootstrapSpec: {apiVersion: bootstrap.cluster.x-k8s.io/v1beta1, kind: KubeadmConfig}}"
+		// In a Cluster with a DockerCluster, a DevMachine neither starts nor can be deleted.
+		const needsDevCluster = "keep it while the Cluster has a DockerCluster, because a DevMachine needs a DevCluster. In a new Cluster with a DevCluster, "
 		for spec, remedy := range map[string]string{
 			kubeadm: "use bootstrap.cluster.x-k8s.io/v1beta2, with the fields of that version",
 			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta1, kind: DevMachine}}":    "use infrastructure.cluster.x-k8s.io/v1beta2",
-			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachine}}": "use a DevMachine",
-			template("infrastructure", "infrastructure.cluster.x-k8s.io", "DockerMachineTemplate", "small"):    "use a DevMachineTemplate",
+			"{infrastructureSpec: {apiVersion: infrastructure.cluster.x-k8s.io/v1beta2, kind: DockerMachine}}": needsDevCluster + "use a DevMachine of",
+			template("infrastructure", "infrastructure.cluster.x-k8s.io", "DockerMachineTemplate", "small"):    needsDevCluster + "use a DevMachineTemplate",
 		} {
 			Eventually(warningsFor(spec)).Should(ConsistOf(ContainSubstring(remedy)), spec)
 		}
