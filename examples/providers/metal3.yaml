@@ -15,7 +15,7 @@ spec:
   startEarly: auto   # The host is reimaged for each window.
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureSpec:
-    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2   # With 1.12 or earlier, use v1beta1.
+    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2   # With 1.12 or earlier, use v1beta1, and rename diskFormat to format.
     kind: Metal3Machine
     spec:
       image:

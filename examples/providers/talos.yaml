@@ -22,7 +22,7 @@ spec:
       hostname: {source: MachineName}   # Names the Node after the Machine on any infrastructure.
       # holdUntilTainted needs the Node to register with this taint. Do not use machine.nodeTaints: Talos applies it
       # after registration, when a worker may not change its own taints.
-      # With talosVersion v1.14 or later, Talos rejects machine.kubelet. Set registerWithTaints in the KubeletConfig
+      # With talosVersion v1.14 or later, Talos rejects machine.kubelet. Set config.registerWithTaints in the KubeletConfig
       # document instead.
       strategicPatches:
       - |

@@ -1,6 +1,6 @@
 # A Machine on vSphere. See docs/how-to/providers.md.
 # Replace the uppercase placeholders, and reference the bootstrap template of a working pool.
-# The name must be unique in the folder. namingStrategy can change the names of the VM and its Node.
+# The name must be unique in the folder. The field naming can change the names of the VM and its Node.
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledMachine
 metadata:
@@ -14,7 +14,7 @@ spec:
     - {days: [mon-fri], start: "08:00", end: "18:00"}
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureSpec:
-    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2
+    apiVersion: infrastructure.cluster.x-k8s.io/v1beta2   # With 1.15 or earlier, use v1beta1, in which naming is called namingStrategy.
     kind: VSphereMachine
     spec:
       template: MY-VM-TEMPLATE
