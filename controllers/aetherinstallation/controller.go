@@ -45,6 +45,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -159,7 +160,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		WithOptions(options).
 		For(&v1alpha1.AetherInstallation{}, builder.WithPredicates(filter)).
 		// An AetherInstallation has the same name as its Cluster.
-		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, index.ClusterLifecycle())).
+		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{},
+			builder.WithPredicates(filter, predicate.Or(index.ClusterLifecycle(), workload.ControlPlaneInitialized()))).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(workload.SameName)), builder.WithPredicates(workload.KubeconfigChanged())).
 		// Reconcile when the workload cluster connects, disconnects or keeps failing its health probes.
 		WatchesRawSource(r.Clusters.Source(workload.SameName)).

@@ -101,7 +101,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 		return skipStatusUpdate, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
 
-	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, r.Clusters.WhyFailed(ctx, s.key, err))
+	message := fmt.Sprintf("Workload cluster %s is unreachable: %s", s.installation.Spec.ClusterName, workload.ExplainFailure(ctx, r.Clusters, s.cluster, err))
 	if s.deleting {
 		message += ". Aether will be uninstalled when the cluster is reachable again. " + skipUninstallHint
 	}

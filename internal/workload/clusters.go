@@ -43,6 +43,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
@@ -180,6 +181,20 @@ func (c Clusters) WhyFailed(ctx context.Context, cluster client.ObjectKey, reque
 		class = cmp.Or(own.LastFailure(cluster), class)
 	}
 	return class.Explain(SecretName(cluster))
+}
+
+// ExplainFailure is like [Clusters.WhyFailed], but does not blame the network while the control plane is starting. Callers
+// must watch [ControlPlaneInitialized]. It is not a method, because a release would then freeze its signature.
+func ExplainFailure(ctx context.Context, c Clusters, cluster *clusterv1.Cluster, requestErr error) string {
+	key := client.ObjectKeyFromObject(cluster)
+	if !capi.AwaitsControlPlane(cluster) {
+		return c.WhyFailed(ctx, key, requestErr)
+	}
+	// An unusable kubeconfig can be the reason why the control plane is not initialized.
+	if _, err := c.LoadKubeconfig(ctx, key); err != nil {
+		return err.Error()
+	}
+	return capi.DescribeControlPlaneWait(cluster)
 }
 
 // Silent reports whether a workload cluster has failed the ClusterCache's health probes for longer than

@@ -69,11 +69,12 @@ type Nodes struct {
 	searchTimeouts memo.Expiring[client.ObjectKey, struct{}]
 }
 
-// Build adds watches for kubeconfig Secrets and workload cluster connections to b, and calls [requeue.Build].
+// Build adds watches for kubeconfig Secrets, control planes and workload cluster connections to b, and calls [requeue.Build].
 // ofCluster maps a Cluster to reconcile requests. workers is the maximum number of concurrent reconciles.
 func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster handler.MapFunc, workers int) (err error) {
 	b = b.
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(OfKubeconfig(ofCluster)), builder.WithPredicates(KubeconfigChanged())).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(ControlPlaneInitialized())).
 		WatchesRawSource(n.Clusters.Source(ofCluster)).
 		WatchesRawSource(n.Source(workers))
 	n.controller, err = requeue.Build(b, r)
@@ -107,13 +108,13 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
 	case isDisconnected && n.Clusters.Untried(ctx, cluster): // No attempt to connect or reconnect has been made yet.
-		return Result{Outcome: NotConnected, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
+		return Result{Outcome: NotConnected, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}
 	case isDisconnected:
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil)} // The ClusterCache triggers a reconcile when it connects.
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil)} // The ClusterCache triggers a reconcile when it connects.
 	case n.Clusters.Silent(ctx, key, time.Now()): // It is connected, but has failed its health probes for too long.
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, nil), RetryAfter: RetryInterval}
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}
 	case n.hasJustTimedOut(ctx, key):
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, key, context.DeadlineExceeded), RetryAfter: RetryInterval}
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}
 	case err != nil:
 		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}
 	}
@@ -126,7 +127,7 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 
 	limited, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
-	return n.resultOf(ctx, key, operation(limited))
+	return n.resultOf(ctx, cluster, operation(limited))
 }
 
 // hasJustTimedOut reports whether a request has just timed out, and no probe has succeeded since. No requests are sent

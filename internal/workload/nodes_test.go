@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -62,6 +63,33 @@ func TestDoClassifiesErrorsAndSkipsAClusterAfterATimeout(t *testing.T) {
 			g.Expect(do(nil)).To(Equal(row.next))
 		})
 	}
+}
+
+func TestDoBlamesNoFirewallUntilTheControlPlaneIsInitialized(t *testing.T) {
+	const kubeconfig = `{clusters: [{name: a, cluster: {server: "https://a.example.com"}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "prod-kubeconfig"}, Data: map[string][]byte{"value": []byte(kubeconfig)}}
+	withoutControlPlane := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "prod"}}
+	starting := withoutControlPlane.DeepCopy()
+	starting.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{Kind: "KubeadmControlPlane", Name: "prod"}
+	initialized := starting.DeepCopy()
+	initialized.Status.Initialization.ControlPlaneInitialized = new(true)
+
+	g := NewWithT(t)
+	afterTimeout := func(cluster *clusterv1.Cluster, secrets ...client.Object) string {
+		n := workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(cluster), fake.NewClientBuilder().WithObjects(secrets...).Build())
+		result := n.Do(t.Context(), reconcile.Request{}, cluster, func(context.Context) error { return context.DeadlineExceeded })
+		g.Expect(result.Outcome).To(Equal(workload.Unreachable))
+		return result.Message
+	}
+	g.Expect(afterTimeout(starting, secret)).To(Equal(
+		"Workload cluster prod is unreachable: the control plane is not initialized yet. To see its progress, run `clusterctl describe cluster prod -n team`"))
+	g.Expect(afterTimeout(starting)).To(ContainSubstring("Secret prod-kubeconfig does not exist"))
+	g.Expect(afterTimeout(initialized, secret)).To(ContainSubstring("firewall"))
+	g.Expect(afterTimeout(withoutControlPlane, secret)).To(ContainSubstring("firewall"))
+
+	reconciles := workload.ControlPlaneInitialized().Update
+	g.Expect(reconciles(event.UpdateEvent{ObjectOld: starting, ObjectNew: initialized})).To(BeTrue())
+	g.Expect(reconciles(event.UpdateEvent{ObjectOld: initialized, ObjectNew: initialized})).To(BeFalse())
 }
 
 var ready = corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}}

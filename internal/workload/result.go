@@ -23,6 +23,7 @@ import (
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -79,7 +80,7 @@ var (
 
 // resultOf classifies the error of an operation. Messages name only the class of a network error, whose changing
 // addresses and times would cause a status write on every attempt.
-func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err error) Result {
+func (n *Nodes) resultOf(ctx context.Context, cluster *clusterv1.Cluster, err error) Result {
 	var apiStatus apierrors.APIStatus
 	switch {
 	case err == nil:
@@ -96,7 +97,7 @@ func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err erro
 	case errors.As(err, &apiStatus):
 		return Result{Outcome: Refused, Message: status.Message("The workload cluster rejected the request: " + err.Error()), Err: err}
 	case TimedOut(err):
-		n.limiter.recordTimeout(cluster, time.Now())
+		n.limiter.recordTimeout(client.ObjectKeyFromObject(cluster), time.Now())
 		ctrl.LoggerFrom(ctx).Info("Request to the workload cluster timed out; will retry", "error", err.Error())
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}
 	}
@@ -104,10 +105,10 @@ func (n *Nodes) resultOf(ctx context.Context, cluster client.ObjectKey, err erro
 }
 
 // explain returns the message for an unreachable cluster. requestErr is nil if no request has failed.
-func (n *Nodes) explain(ctx context.Context, cluster client.ObjectKey, requestErr error) string {
-	return unreachableMessage(cluster, n.Clusters.WhyFailed(ctx, cluster, requestErr))
+func (n *Nodes) explain(ctx context.Context, cluster *clusterv1.Cluster, requestErr error) string {
+	return unreachableMessage(cluster, ExplainFailure(ctx, n.Clusters, cluster, requestErr))
 }
 
-func unreachableMessage(cluster client.ObjectKey, cause string) string {
+func unreachableMessage(cluster *clusterv1.Cluster, cause string) string {
 	return fmt.Sprintf("Workload cluster %s is unreachable: %s", cluster.Name, cause)
 }

@@ -32,6 +32,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 // SameName is a MapFunc for a controller that reconciles Clusters, or objects that have the name of their Cluster.
@@ -57,6 +59,16 @@ func KubeconfigChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return !equality.Semantic.DeepEqual(e.ObjectOld.(*corev1.Secret).Data, e.ObjectNew.(*corev1.Secret).Data)
 	}}
+}
+
+// ControlPlaneInitialized accepts only the Cluster updates that change [capi.AwaitsControlPlane]. They need a reconcile,
+// because conditions name other causes before the control plane is initialized.
+func ControlPlaneInitialized() predicate.Predicate {
+	changed := predicate.NewPredicateFuncs(func(client.Object) bool { return false })
+	changed.UpdateFunc = func(e event.UpdateEvent) bool {
+		return capi.AwaitsControlPlane(e.ObjectOld.(*clusterv1.Cluster)) != capi.AwaitsControlPlane(e.ObjectNew.(*clusterv1.Cluster))
+	}
+	return changed
 }
 
 // Source enqueues the requests for a Cluster when the ClusterCache connects to it or disconnects from it, and when

@@ -17,6 +17,8 @@ limitations under the License.
 package capi
 
 import (
+	"fmt"
+
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -31,6 +33,22 @@ func ShouldAnswer(cluster *clusterv1.Cluster) bool {
 	if HasNoControlPlane(cluster) {
 		return ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false)
 	}
+	return isInitialized(cluster)
+}
+
+// AwaitsControlPlane reports whether a Cluster, which may be nil, has a control plane object that is not initialized, or
+// will get one from its topology. Until then, its API server need not answer, and workers get no bootstrap data.
+func AwaitsControlPlane(cluster *clusterv1.Cluster) bool {
+	return cluster != nil && hasControlPlaneObject(cluster) && !isInitialized(cluster)
+}
+
+// DescribeControlPlaneWait returns the cause and the remedy for a Cluster that awaits its control plane. Like
+// the other causes of a failed connection, it continues a sentence.
+func DescribeControlPlaneWait(cluster *clusterv1.Cluster) string {
+	return fmt.Sprintf("the control plane is not initialized yet. To see its progress, run `clusterctl describe cluster %s -n %s`", cluster.Name, cluster.Namespace)
+}
+
+func isInitialized(cluster *clusterv1.Cluster) bool {
 	// For control plane Machines without a control plane object, Cluster API sets only the condition.
 	return ptr.Deref(cluster.Status.Initialization.ControlPlaneInitialized, false) ||
 		conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)

@@ -60,3 +60,20 @@ func TestShouldAnswerUnlessTheClusterIsBeingCreatedOrDeleted(t *testing.T) {
 		})
 	}
 }
+
+func TestAwaitsControlPlaneOnlyWithAControlPlaneObjectThatIsNotInitialized(t *testing.T) {
+	const controlPlane = `spec: {controlPlaneRef: {kind: KubeadmControlPlane, name: a}}`
+	g := NewWithT(t)
+	for manifest, want := range map[string]bool{
+		controlPlane:                           true,
+		`spec: {topology: {version: v1.35.0}}`: true,
+		controlPlane + `, status: {initialization: {controlPlaneInitialized: true}}`:               false,
+		controlPlane + `, status: {conditions: [{type: ControlPlaneInitialized, status: "True"}]}`: false,
+		`status: {conditions: [{type: ControlPlaneInitialized, status: "False"}]}`:                 false,
+	} {
+		cluster := &clusterv1.Cluster{}
+		g.Expect(yaml.UnmarshalStrict([]byte("{"+manifest+"}"), cluster)).To(Succeed())
+		g.Expect(AwaitsControlPlane(cluster)).To(Equal(want), manifest)
+	}
+	g.Expect(AwaitsControlPlane(nil)).To(BeFalse())
+}

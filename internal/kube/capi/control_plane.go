@@ -33,10 +33,15 @@ func HasNoControlPlaneMachines(cluster *clusterv1.Cluster) bool {
 // HasNoControlPlane reports whether a Cluster, which may be nil, has neither a control plane object nor control plane
 // Machines. Cluster API does not watch, check, drain or delete the Nodes of such a Cluster.
 func HasNoControlPlane(cluster *clusterv1.Cluster) bool {
-	if cluster == nil || cluster.Spec.ControlPlaneRef.IsDefined() || cluster.Spec.Topology.IsDefined() {
+	if cluster == nil || hasControlPlaneObject(cluster) {
 		return false
 	}
 	return HasNoControlPlaneMachines(cluster) && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
+}
+
+// hasControlPlaneObject also counts a topology, whose control plane Cluster API may not have created yet.
+func hasControlPlaneObject(cluster *clusterv1.Cluster) bool {
+	return cluster.Spec.ControlPlaneRef.IsDefined() || cluster.Spec.Topology.IsDefined()
 }
 
 // IsReadyExceptForNode reports whether a Machine would be Ready if Cluster API knew that its Node is healthy.

@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -53,7 +54,7 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 		message += bullet("The bootstrap or infrastructure object was deleted and cannot be recreated for a provisioned Machine" + b.replacementAdvice())
 	}
 
-	bootstrapOverdue := bootstrapOverdueAt(b.Machine)
+	bootstrapOverdue := bootstrapOverdueAt(b.Snapshot)
 	b.scheduleRefresh(bootstrapOverdue)
 	if b.HasArrived(timeOrNil(bootstrapOverdue)) {
 		config := b.Machine.Spec.Bootstrap.ConfigRef
@@ -97,6 +98,8 @@ func describeMissingNode(s state.Snapshot) *status.Problem {
 	}
 
 	switch {
+	case state.NeverHadHost(s.Machine) && capi.AwaitsControlPlane(s.Cluster):
+		return describeControlPlaneWait(s)
 	case state.NeverHadHost(s.Machine):
 		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
 	case nodeReason == v1alpha1.ClusterUnreachableReason:
@@ -107,6 +110,10 @@ func describeMissingNode(s state.Snapshot) *status.Problem {
 		return status.NewProblem(nodeReason, "Node "+nodeName+" is not Ready: check its host, its kubelet and its CNI")
 	}
 	return nil
+}
+
+func describeControlPlaneWait(s state.Snapshot) *status.Problem {
+	return status.NewProblem(v1alpha1.MachineNotReadyReason, "The Machine cannot start, because "+capi.DescribeControlPlaneWait(s.Cluster))
 }
 
 // bullet formats a sentence for the end of a message, in Cluster API's bullet format. It preserves an empty sentence.
@@ -174,12 +181,15 @@ func childDeleted(machine *clusterv1.Machine) bool {
 }
 
 // bootstrapOverdueAt returns the time at which missing bootstrap data is considered overdue, or the zero
-// time if the data exists. A deadline is needed because bootstrap providers report some failures only in
-// their logs.
-func bootstrapOverdueAt(machine *clusterv1.Machine) time.Time {
-	c := conditions.Get(machine, clusterv1.MachineBootstrapConfigReadyCondition)
-	if c == nil || ptr.Deref(machine.Status.Initialization.BootstrapDataSecretCreated, false) {
+// time if the data exists or cannot exist yet. A deadline is needed because bootstrap providers report some
+// failures only in their logs.
+func bootstrapOverdueAt(s state.Snapshot) time.Time {
+	if !lacksBootstrapData(s.Machine) || capi.AwaitsControlPlane(s.Cluster) {
 		return time.Time{}
 	}
-	return c.LastTransitionTime.Add(bootstrapHintDelay)
+	return conditions.Get(s.Machine, clusterv1.MachineBootstrapConfigReadyCondition).LastTransitionTime.Add(bootstrapHintDelay)
+}
+
+func lacksBootstrapData(machine *clusterv1.Machine) bool {
+	return conditions.Has(machine, clusterv1.MachineBootstrapConfigReadyCondition) && !ptr.Deref(machine.Status.Initialization.BootstrapDataSecretCreated, false)
 }

@@ -84,6 +84,26 @@ func TestMachineReadyDiagnostics(t *testing.T) {
 	}
 }
 
+func TestHintsBlameNoProviderUntilTheControlPlaneIsInitialized(t *testing.T) {
+	const waits = "the control plane is not initialized yet"
+	g := NewWithT(t)
+	o := NewSnapshot(schedule.On, Provisioning)
+	o.Cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{Kind: "KubeadmControlPlane", Name: "workload"}
+	o.Machine.Status.Conditions = []metav1.Condition{{
+		Type: clusterv1.MachineBootstrapConfigReadyCondition, Status: metav1.ConditionFalse, LastTransitionTime: metav1.NewTime(o.Now.Add(-time.Hour)),
+	}}
+	hints := func() string { return builderFor(o, decide.Step{}, nil).withDiagnostics("", nil) }
+
+	g.Expect(hints()).To(BeEmpty())
+	g.Expect(describeMissingNode(o)).To(And(HaveField("Reason", v1alpha1.MachineNotReadyReason), HaveField("Message", ContainSubstring(waits))))
+	g.Expect(faultOfMachine(o, "")).To(And(HaveField("Reason", v1alpha1.MachineNotReadyReason), HaveField("Message", ContainSubstring(waits))))
+
+	o.Cluster.Status.Initialization.ControlPlaneInitialized = new(true)
+	g.Expect(hints()).To(ContainSubstring("search the bootstrap provider's logs"))
+	g.Expect(describeMissingNode(o).Message).To(HavePrefix("The infrastructure provider has not provisioned a host"))
+	g.Expect(faultOfMachine(o, "").Message).To(HavePrefix("The bootstrap provider has created no bootstrap data"))
+}
+
 func TestReplacementAdviceIsOmittedIfTheMachineIsLeavingOrWouldNotReturn(t *testing.T) {
 	for name, o := range map[string]state.Snapshot{
 		"killSwitch is set":        NewSnapshot(schedule.Gone, Running),
