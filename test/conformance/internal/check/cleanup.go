@@ -64,9 +64,9 @@ func (r *Run) cleanUpCommands() string {
 func quoteForShell(value string) string { return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'" }
 
 // deleteHosts deletes the objects that keep a host running. It also removes the deletion hook that an interrupted step
-// may have left.
+// may have left. It sends each write once, because the cleanup's wait repeats it.
 func (r *Run) deleteHosts(ctx context.Context) error {
-	hookErr := r.releaseDeletion(ctx)
+	hookErr := r.setDeletionHook(ctx, nil)
 	if apierrors.IsNotFound(hookErr) {
 		hookErr = nil
 	}

@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
@@ -73,8 +74,14 @@ func (r *Run) create(ctx context.Context, k kind, name string, spec fields) erro
 	object.SetGroupVersionKind(k.resource.GroupVersion().WithKind(k.name))
 	object.SetName(name)
 	object.SetLabels(r.objectLabels())
-	// Do not cancel the request on an interrupt. The API server might still complete it after the cleanup has run.
-	_, err := r.management.client(k).Create(context.WithoutCancel(ctx), object, metav1.CreateOptions{})
+	err := r.write(ctx, func(isRepeat bool) error {
+		// Do not cancel the request on an interrupt. The API server might still complete it after the cleanup has run.
+		_, err := r.management.client(k).Create(context.WithoutCancel(ctx), object, metav1.CreateOptions{})
+		if isRepeat && apierrors.IsAlreadyExists(err) {
+			return nil // The name is random, so an earlier attempt has created the object.
+		}
+		return err
+	})
 	if err != nil {
 		return fmt.Errorf("creating %s %s: %w", k.name, name, err)
 	}
@@ -83,7 +90,7 @@ func (r *Run) create(ctx context.Context, k kind, name string, spec fields) erro
 }
 
 func (r *Run) changeSpec(ctx context.Context, k kind, name string, change fields) error {
-	return r.management.patch(ctx, k, name, fields{"spec": change})
+	return r.write(ctx, func(bool) error { return r.management.patch(ctx, k, name, fields{"spec": change}) })
 }
 
 // machineSpec returns the fields that a ScheduledMachine and a Machine template have in common.
@@ -146,6 +153,10 @@ func (r *Run) createBooking(ctx context.Context) error {
 	})
 }
 
+func (r *Run) cancelBooking(ctx context.Context) error {
+	return r.write(ctx, func(bool) error { return r.delete(ctx, bookingKind, r.name) })
+}
+
 func (r *Run) overrideSpec(state string) fields {
 	return fields{"state": state, "until": r.expiry().Format(time.RFC3339), "by": r.user}
 }
@@ -155,9 +166,19 @@ func (r *Run) changeOverride(ctx context.Context, state string) error {
 }
 
 // holdDeletion adds deletionHook to the Machine of the ScheduledMachine, and releaseDeletion removes it.
-func (r *Run) holdDeletion(ctx context.Context) error { return r.setDeletionHook(ctx, r.name) }
+func (r *Run) holdDeletion(ctx context.Context) error {
+	return r.write(ctx, func(bool) error { return r.setDeletionHook(ctx, r.name) })
+}
 
-func (r *Run) releaseDeletion(ctx context.Context) error { return r.setDeletionHook(ctx, nil) }
+func (r *Run) releaseDeletion(ctx context.Context) error {
+	return r.write(ctx, func(isRepeat bool) error {
+		err := r.setDeletionHook(ctx, nil)
+		if isRepeat && apierrors.IsNotFound(err) {
+			return nil // An earlier attempt has let the deletion finish.
+		}
+		return err
+	})
+}
 
 func (r *Run) setDeletionHook(ctx context.Context, value any) error {
 	change := fields{"metadata": fields{"annotations": fields{deletionHook: value}}}

@@ -98,7 +98,7 @@ func (r *Run) hibernateAndBook(ctx context.Context) error {
 	if err := r.wait(ctx, "the Booking to be Ready", bookingKind, r.isTrue(bookingKind, "Ready")); err != nil {
 		return err
 	}
-	if err := r.delete(ctx, bookingKind, r.name); err != nil {
+	if err := r.cancelBooking(ctx); err != nil {
 		return err
 	}
 	return r.waitForNoNode(ctx, scheduledPoolKind)
