@@ -180,7 +180,7 @@ func fromPage[T any](t *testing.T, path, name string) *T {
 
 func batchWorker(t *testing.T) *v1alpha1.ScheduledMachine {
 	t.Helper()
-	return fromPage[v1alpha1.ScheduledMachine](t, "docs/development/local-clusters.md", "batch-worker.yaml")
+	return fromPage[v1alpha1.ScheduledMachine](t, "docs/kind.md", "batch-worker.yaml")
 }
 
 func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {

@@ -171,7 +171,7 @@ func TestPagesLinkToPluginBeforeUsingIt(t *testing.T) {
 
 func TestKindConfigurationMountsDockerSocket(t *testing.T) {
 	g := NewWithT(t)
-	page, err := doctest.Read("docs/development/local-clusters.md")
+	page, err := doctest.Read("docs/kind.md")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(page.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
 	g.Expect(page.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))

@@ -116,7 +116,7 @@ var _ = Describe("clusterctl", Ordered, func() {
 
 	It("rolls the provider back without disrupting Machines or Nodes", rollBack)
 
-	It("produces a tainted Node with the commands in docs/development/local-clusters.md", func() {
+	It("produces a tainted Node with the commands in docs/development/local-clusters.md and docs/kind.md", func() {
 		stop := serveMachines(target)
 		followLocalClusters(target)
 		run(target, "kubectl", "delete", "scheduledmachine", "batch-worker")

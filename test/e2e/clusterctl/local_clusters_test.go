@@ -53,9 +53,9 @@ func serveMachines(on *management.Cluster) (stop func()) {
 	return stop
 }
 
-// followLocalClusters installs the provider and adds a ScheduledMachine as docs/development/local-clusters.md describes,
-// and compares the output with the documented output. The commands run in a copy of the repository. The README's
-// install command needs GitHub, so test/integration/release runs it against a fake.
+// followLocalClusters installs the provider and adds a ScheduledMachine as docs/development/local-clusters.md and
+// docs/kind.md describe, and compares the output with the documented output. The commands run in a copy of the repository.
+// The README's install command needs GitHub, so test/integration/release runs it against a fake.
 func followLocalClusters(on *management.Cluster) {
 	GinkgoHelper()
 	root, err := binaries.Repository()
@@ -64,10 +64,14 @@ func followLocalClusters(on *management.Cluster) {
 	Expect(os.Mkdir(copied, 0o755)).To(Succeed())
 	run(on, "bash", "-c", fmt.Sprintf("tar -C %q --exclude=./bin --exclude=./.git -c . | tar -C %q -x", root, copied))
 	var commands []doctest.Command
-	for _, heading := range []string{"Install without a container engine", "Install in kind", "Add a ScheduledMachine"} {
-		section, err := doctest.ReadSection("docs/development/local-clusters.md", heading)
+	for _, part := range []struct{ page, heading string }{
+		{"docs/development/local-clusters.md", "Install without a container engine"},
+		{"docs/kind.md", "1. Create the management cluster"},
+		{"docs/kind.md", "3. Add a tainted Node"},
+	} {
+		section, err := doctest.ReadSection(part.page, part.heading)
 		Expect(err).NotTo(HaveOccurred())
-		Expect(section.Commands).NotTo(BeEmpty(), heading)
+		Expect(section.Commands).NotTo(BeEmpty(), part.heading)
 		Expect(section.Save(copied)).To(Succeed())
 		commands = append(commands, section.Commands...)
 	}

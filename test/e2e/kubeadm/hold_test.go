@@ -43,7 +43,7 @@ import (
 // and schedule. It delays the node's CNI configuration, and adds the given kubelet arguments.
 func fromDocs(kubeletArgs ...bootstrapv1.Arg) change {
 	GinkgoHelper()
-	page, err := doctest.Read("docs/development/local-clusters.md")
+	page, err := doctest.Read("docs/kind.md")
 	Expect(err).NotTo(HaveOccurred())
 	documented := &v1alpha1.ScheduledMachine{}
 	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), documented)).To(Succeed())

@@ -85,7 +85,7 @@ var _ = It("The documented Role for pools is enough to create a ScheduledPool", 
 
 var _ = It("The documented Role is enough for a ScheduledMachine with inline specs, and for one from templates", func(ctx context.Context) {
 	role := documentedRole("scheduledmachines.yaml")
-	inline, err := doctest.Read("docs/development/local-clusters.md")
+	inline, err := doctest.Read("docs/kind.md")
 	Expect(err).NotTo(HaveOccurred())
 	team := user(ctx, "team", role.Rules...)
 	Expect(try(ctx, team, parse(inline.Manifests["batch-worker.yaml"]))).To(Succeed())

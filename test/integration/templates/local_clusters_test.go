@@ -33,7 +33,7 @@ import (
 )
 
 var _ = It("The documented ScheduledMachine passes the CRDs and webhooks of the Docker and kubeadm providers", func() {
-	page, err := doctest.Read("docs/development/local-clusters.md")
+	page, err := doctest.Read("docs/kind.md")
 	Expect(err).NotTo(HaveOccurred())
 	sm := &v1alpha1.ScheduledMachine{}
 	Expect(yaml.UnmarshalStrict([]byte(page.Manifests["batch-worker.yaml"]), sm)).To(Succeed())

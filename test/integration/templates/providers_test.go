@@ -56,14 +56,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 )
 
-// installProviders installs the CRDs of the provider kinds that the templates and local-clusters.md use. It also runs
+// installProviders installs the CRDs of the provider kinds that the templates and docs/kind.md use. It also runs
 // the webhooks of the providers in Cluster API's own modules. It starts no controllers.
 func installProviders() {
 	GinkgoHelper()
 	root, err := binaries.Repository()
 	Expect(err).NotTo(HaveOccurred())
 	used := ""
-	for _, template := range append(files(ours), filepath.Join(root, "docs/development/local-clusters.md")) {
+	for _, template := range append(files(ours), filepath.Join(root, "docs/kind.md")) {
 		text, err := os.ReadFile(template)
 		Expect(err).NotTo(HaveOccurred())
 		used += string(text)

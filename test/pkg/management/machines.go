@@ -41,7 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend/kubelet"
 )
 
-// Workload is the name of the Cluster that the ScheduledMachine in docs/development/local-clusters.md refers to.
+// Workload is the name of the Cluster that the ScheduledMachine in docs/kind.md refers to.
 const Workload = "my-cluster"
 
 // ServeMachines waits until Cluster API is installed, creates the Cluster named by Workload, and calls ready.

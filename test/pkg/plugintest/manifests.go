@@ -38,7 +38,7 @@ func WriteFile(t *testing.T, documents ...string) string {
 // BatchWorkerFile writes the documented ScheduledMachine batch-worker to a file.
 func BatchWorkerFile(t *testing.T) string {
 	t.Helper()
-	page, err := doctest.Read("docs/development/local-clusters.md")
+	page, err := doctest.Read("docs/kind.md")
 	folder := t.TempDir()
 	if err == nil {
 		err = page.Save(folder)
