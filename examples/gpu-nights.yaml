@@ -6,10 +6,10 @@ metadata:
 spec:
   clusterName: workload-1
   templatesFrom:
-    machineDeployment: gpu    # also from a ClusterClass, and with 0 replicas
-    labelsAndTaints: true     # so that the host runs the pool's Pods
+    machineDeployment: gpu    # It can belong to a ClusterClass, or have 0 replicas.
+    labelsAndTaints: true     # The host runs the pool's Pods.
   schedule:
     timezone: Europe/Berlin
     windows: [{days: [mon-fri], start: "20:00", end: "06:00"}]
   nodeTaints: [{key: example.com/nights-only, effect: PreferNoSchedule}]
-  holdUntilTainted: true      # or Pods can arrive before a taint, even with NoSchedule
+  holdUntilTainted: true      # Otherwise, Pods can arrive before even a NoSchedule taint.
