@@ -135,6 +135,29 @@ func TestLogHasTheCauseOfTheEventForAWindow(t *testing.T) {
 	p.g.Expect(p.events.Events).To(Receive(Equal("Normal ScaledBySchedule Scaled from 3 to 0: " + cause)))
 }
 
+func TestLogHasTheLinesThatTheManualShows(t *testing.T) {
+	p := newLoggedPool(t)
+	logged := p.queryAt(6 * time.Hour)
+
+	booking := nightBooking()
+	p.create(booking)
+	logged = append(logged, p.queryAt(13*time.Hour)...)
+	p.g.Expect(p.Client.Delete(t.Context(), booking)).To(Succeed())
+	logged = append(logged, p.queryAt(14*time.Hour)...)
+
+	p.queryAt(20 * time.Hour) // The next window opens.
+	p.edit(func(spec *v1alpha1.ScheduledPoolSpec) { *spec.Inside.Replicas = 5 })
+	logged = append(logged, p.queryAt(21*time.Hour)...)
+
+	section, err := doctest.ReadSection("docs/monitoring.md", "What happened last night")
+	p.g.Expect(err).NotTo(HaveOccurred())
+	shown := section.Commands[0].Output
+	p.g.Expect(shown).NotTo(BeEmpty())
+	for line := range strings.Lines(shown) {
+		p.g.Expect(logged).To(ContainElement(MatchRegexp(doctest.Command{Output: line}.Pattern())))
+	}
+}
+
 func TestLogNamesABookingEvenAfterItsDeletion(t *testing.T) {
 	p := newLoggedPool(t)
 	p.queryAt(6 * time.Hour)
