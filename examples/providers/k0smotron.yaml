@@ -19,9 +19,10 @@ spec:
     kind: K0sWorkerConfig
     spec:
       preK0sCommands:
-      # Reset a host that was off when its last window closed. Use these two commands only for a worker that is a
-      # RemoteMachine. They erase k0s's data, so a second Machine for a host that is still in use ends the first
-      # one's Pods. With --data-dir, see docs/how-to/providers.md#use-another-data-directory.
+      # Reset a host that was off when its last window closed. These two commands run on the host at the address below,
+      # and erase k0s's data there, so a wrong address wipes another host. Use them only for a worker that is a
+      # RemoteMachine: on a control plane host, a reset erases etcd's data. A second Machine for a host that is still
+      # in use ends the first one's Pods. With --data-dir, see docs/how-to/providers.md#use-another-data-directory.
       - systemctl stop k0sworker || true
       - k0s reset || true
       # Remove the files that Aether may have left in an earlier window, unless the host is still joined.
