@@ -168,11 +168,12 @@ var _ = It("The incident recipe keeps pools and running Machines up, and one del
 
 	scripts, err = doctest.Scripts(wakeAndStop, "Pause the schedules")
 	Expect(err).NotTo(HaveOccurred())
-	Expect(scripts).To(HaveLen(2))
-	pause, unpause := scripts[0], scripts[1]
+	Expect(scripts).To(HaveLen(3))
+	pause, dryRun, unpause := scripts[0], scripts[1], scripts[2]
 	paused := expectations.Condition(ctx, env.Client, machines["weeks"], v1alpha1.PausedCondition)
 	admin.Runs(pause)
 	Eventually(paused).Should(HavePrefix("True/"))
+	admin.Runs(dryRun)
 	admin.Runs(unpause)
 	Eventually(paused).Should(HavePrefix("False/"))
 	admin.Runs("kubectl 5spot resume weeks")

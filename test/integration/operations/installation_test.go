@@ -20,6 +20,7 @@ package operations_test
 
 import (
 	"path/filepath"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -63,7 +64,7 @@ var _ = It("The manager loses write access to admission policies, and the retain
 	asManager := expectations.Client(cfg)
 	Expect(asManager.Delete(ctx, policyfiles.Copies()[0], client.DryRunAll)).To(expectations.BeNotFound)
 
-	run(scripts("security.md", "Write access to admission policies")[0])
+	run(strings.Join(scripts("security.md", "Write access to admission policies"), "\n"))
 	for _, retained := range policyfiles.Copies() {
 		Expect(env.Client.Get(ctx, client.ObjectKeyFromObject(retained), retained)).To(Succeed())
 		Eventually(func() error {
