@@ -45,7 +45,7 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	if len(in.Invalid) > 0 { // NodeHeld shows the validation errors instead of this text.
-		h.addWatched("It also stays because the declared taints are invalid")
+		h.addWatched("It stays because the declared taints are invalid")
 	}
 
 	_, isClosed := taints.Closed(s.Node, v1alpha1.ClosingTaint)
@@ -54,19 +54,19 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	if in.HoldBecause != "" {
-		h.addWatched("It also stays because " + in.HoldBecause)
+		h.addWatched("It stays because " + in.HoldBecause)
 	}
 
 	if s.GatesProblem != "" {
-		h.add("It also stays because " + s.GatesProblem)
+		h.add("It stays because " + s.GatesProblem)
 	}
 
 	if taints.AwaitsClusterAPI(s.Node) && len(in.Machine.Spec.Taints) > 0 {
-		h.addWatched("It also stays until Cluster API has applied the Machine's spec.taints. Check the status of the Machine, and that Cluster API is running")
+		h.addWatched("It stays until Cluster API has applied the Machine's spec.taints. Check the status of the Machine, and that Cluster API is running")
 	}
 
 	if len(s.PendingGates) > 0 { // A gate that turns out to be satisfied does not write the Node.
-		h.add(fmt.Sprintf("It also stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(s.PendingGates, ", ")))
+		h.add(fmt.Sprintf("It stays until NodeGate %s has tainted the Node or is satisfied. Check the status of the NodeGate", strings.Join(s.PendingGates, ", ")))
 	}
 	return h
 }

@@ -77,7 +77,7 @@ func held(in decide.Input, cause string, now time.Time) heldChange {
 	}
 
 	if remaining > 0 {
-		message := fmt.Sprintf("The taint %s keeps Pods off the Node until its declared taints are applied. %s", v1alpha1.PendingTaint, cause)
+		message := fmt.Sprintf("The taint %s keeps Pods off the Node. %s", v1alpha1.PendingTaint, cause)
 		return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.WaitingForTaintsReason, message), untilWarning: remaining}
 	}
 
@@ -92,7 +92,7 @@ func holdCause(in decide.Input, d decide.Decision, r Report) string {
 
 	switch {
 	case tainted.Reason == v1alpha1.NodeNotReadyReason:
-		return tainted.Message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the startup taint"
+		return tainted.Message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the pending taint"
 	case tainted.Reason != v1alpha1.TaintsAppliedReason: // NodeTainted already explains why a declared taint is missing.
 		return tainted.Message
 	case !r.Seen: // Only the Node shows what it waits for.
@@ -104,7 +104,7 @@ func holdCause(in decide.Input, d decide.Decision, r Report) string {
 	case d.State == decide.Due && wasHeld: // The write has failed, and the next one may end the hold.
 		return lastCause(in)
 	default:
-		return "Check that the Machine's spec.taints does not list the startup taint with propagation Always, which prevents its removal"
+		return "Check that the Machine's spec.taints does not list the pending taint with propagation Always, which prevents its removal"
 	}
 }
 

@@ -69,12 +69,23 @@ func TestOfReportsWhyANodeIsHeldAndWarnsAfterFiveMinutes(t *testing.T) {
 			g.Expect(store(&in, o, warnsAt).RequeueAfter).To(BeZero())
 			g.Expect(stateOf(in, v1alpha1.NodeHeldCondition)).To(Equal("True/" + v1alpha1.NodeHeldTooLongReason))
 			g.Expect(heldMessage(in)).To(ContainSubstring(cause))
+			g.Expect(heldMessage(in)).NotTo(ContainSubstring("startup taint"), "that is the name of the taints of Aether and NodeGates")
 		})
 	}
 }
 
+func TestOfDoesNotBlameTheDeclaredTaintsForAnotherCauseOfAHold(t *testing.T) {
+	g := NewWithT(t)
+	in := fixtures.Input()
+	in.HoldBecause = "a pool is missing"
+
+	store(&in, succeeded(in, decide.Snapshot{Node: fixtures.HeldNode()}), now)
+	g.Expect(conditions.IsTrue(in.Object, v1alpha1.NodeTaintedCondition)).To(BeTrue())
+	g.Expect(heldMessage(in)).To(Equal("The taint " + v1alpha1.PendingTaint + " keeps Pods off the Node. It stays because a pool is missing"))
+}
+
 func TestOfKeepsTheCauseOfAHoldUntilThereIsAnotherOne(t *testing.T) {
-	const gateCause = "It also stays until NodeGate gpu has tainted the Node or is satisfied. Check the status of the NodeGate"
+	const gateCause = "It stays until NodeGate gpu has tainted the Node or is satisfied. Check the status of the NodeGate"
 	unchecked := decide.Decision{State: decide.Unchecked}
 	released := decide.Snapshot{Node: fixtures.HeldNode()}
 	for name, row := range map[string]struct {
