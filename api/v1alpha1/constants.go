@@ -103,7 +103,7 @@ const (
 	// TaintOwnershipConflictCondition lists the declared taints that another user or controller has set on the
 	// Node with a different value, or keeps removing.
 	TaintOwnershipConflictCondition = "TaintOwnershipConflict"
-	// NodeHeldCondition reports whether the Node still has the pending taint of holdUntilTainted, and why. It is
+	// NodeHeldCondition reports whether the Node still has the pending taint, and why. It is
 	// False if holdUntilTainted is true but the Node registered without that taint. It is absent in all other
 	// cases in which the Node does not have the taint.
 	NodeHeldCondition = "NodeHeld"

@@ -35,6 +35,11 @@ var rancherRoleLabels = []string{"rke.cattle.io/control-plane-role", "rke.cattle
 // IsControlPlane reports whether the pool's Machines run the control plane or etcd.
 func (p Pool) IsControlPlane() bool { return p.controlPlaneLabel() != "" }
 
+// MarksControlPlane reports whether the labels of a Machine make it part of a control plane or of etcd.
+func MarksControlPlane(machineLabels map[string]string) bool {
+	return controlPlaneLabel(machineLabels) != ""
+}
+
 // controlPlaneLabel returns the label of the Machine template that marks a control plane, or "".
 func (p Pool) controlPlaneLabel() string { return controlPlaneLabel(p.machineTemplate().Labels) }
 
@@ -57,7 +62,7 @@ func controlPlaneLabel(labels map[string]string) string {
 // TaintsAllowedOn splits declared taints into those that the Node of a Machine gets, and those that it must not get.
 // A NoExecute taint would evict the Pods that the cluster depends on from a control plane Node.
 func TaintsAllowedOn(machineLabels map[string]string, declared []v1alpha1.NodeTaint) (allowed, skipped []v1alpha1.NodeTaint) {
-	if controlPlaneLabel(machineLabels) == "" {
+	if !MarksControlPlane(machineLabels) {
 		return declared, nil
 	}
 

@@ -40,8 +40,12 @@ func wasNeverHeld(in decide.Input, node *corev1.Node) bool {
 
 // willBeHeldByClusterAPI reports whether Cluster API has yet to replace its own startup taint with the pending taint.
 func willBeHeldByClusterAPI(machine *clusterv1.Machine, node *corev1.Node) bool {
-	isUninitialized := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&clusterv1.NodeUninitializedTaint) })
-	return isUninitialized && registration.IsInMachineTaints(machine.Spec.Taints)
+	return isUninitialized(node) && registration.IsInMachineTaints(machine.Spec.Taints)
+}
+
+// isUninitialized reports whether the Node has Cluster API's own startup taint.
+func isUninitialized(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.MatchTaint(&clusterv1.NodeUninitializedTaint) })
 }
 
 // missedHold returns the condition NodeHeld for a Node that should have registered with the pending taint, but did not.

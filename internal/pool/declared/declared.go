@@ -19,6 +19,8 @@ limitations under the License.
 package declared
 
 import (
+	"fmt"
+
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -130,6 +132,11 @@ func (t *Taints) readScheduledPools(s Sources) {
 	if stored == nil && len(t.Unstored) > 0 {
 		t.Incomplete = "the pool lacks the annotation " + pool.TaintsAnnotation
 	}
+}
+
+// ExplainUnstored returns the reason why a Node stays held while t has unstored taints. It names the first of them.
+func ExplainUnstored(s Sources, t Taints) string {
+	return fmt.Sprintf("%s lacks the taint %s of a ScheduledPool. Check the status of that ScheduledPool", s.Pool, taints.Format(t.Unstored[0]))
 }
 
 // Variable returns the variable nodeTaints of a pool, whether the Cluster's variables enable taint management for the
