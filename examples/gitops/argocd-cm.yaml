@@ -1,4 +1,9 @@
 # A health check that makes Argo CD use the Ready, Stalled and Paused conditions of this provider's objects.
+#
+# With this check, put these objects in the last sync wave of an Application without PostSync hooks. Otherwise, one
+# paused schedule, cordoned Node or failed host blocks the sync, and can block all later commits.
+# See docs/how-to/git-to-production.md#order-the-sync-waves.
+#
 # This file is a patch for Argo CD's own ConfigMap. Do not apply it, because that can remove your other settings:
 #
 #   kubectl -n argocd patch configmap argocd-cm --patch-file examples/gitops/argocd-cm.yaml
