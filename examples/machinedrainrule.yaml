@@ -1,5 +1,7 @@
 # Keeps CoreDNS and the CSI controller running while the last workers of a Cluster are drained. No other Node can take
 # their Pods, so a PodDisruptionBudget would block the drain, and an evicted CSI controller could not detach volumes.
+# The rule also skips Calico's two Deployments, whose evicted Pods can return to the cordoned Node until the drain times out.
+# A skipped Pod stops with its host. See docs/troubleshooting.md#evicted-pods-return-to-the-node.
 apiVersion: cluster.x-k8s.io/v1beta2
 kind: MachineDrainRule
 metadata:
@@ -16,3 +18,5 @@ spec:
       matchLabels: {k8s-app: kube-dns}
   - selector:     # For another storage driver, use the label of its controller's Pods.
       matchExpressions: [{key: app, operator: In, values: [ebs-csi-controller, csi-azuredisk-controller]}]
+  - selector:
+      matchExpressions: [{key: k8s-app, operator: In, values: [tigera-operator, calico-typha]}]
