@@ -168,6 +168,27 @@ func TestRemoteMachineCommandsLetAHostJoinWhateverItsLastWindowLeft(t *testing.T
 	}
 }
 
+// Readers copy a block without the text around it.
+func TestManifestsWithAResetWarnInAComment(t *testing.T) {
+	g := NewWithT(t)
+	pages, err := doctest.All()
+	g.Expect(err).NotTo(HaveOccurred())
+	reset := regexp.MustCompile(`(kubeadm|k0s) reset`)
+	comment := regexp.MustCompile(`# .*`)
+
+	var files []string
+	for _, page := range pages {
+		for _, document := range yamlDocuments(g, "../../"+page.Name) {
+			if reset.MatchString(document) {
+				comments := strings.Join(comment.FindAllString(document, -1), " ")
+				g.Expect(comments).To(And(ContainSubstring("RemoteMachine"), ContainSubstring("erase"), ContainSubstring("etcd")), page.Name)
+				files = append(files, page.Name)
+			}
+		}
+	}
+	g.Expect(files).To(ContainElements(providersPage, lendHosts, k0smotronExample))
+}
+
 // These commands are for any infrastructure. With Ignition, k0smotron repeats them at each boot. Pods would end if the
 // commands reset the host then, or bypass Aether if the commands deleted its files.
 func TestHostCleanupRemovesAetherOnlyAfterAReset(t *testing.T) {
