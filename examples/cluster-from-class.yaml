@@ -22,6 +22,6 @@ spec:
           overrides:
           - name: nodeTaints
             value: [{key: workload, value: batch, effect: NoSchedule}]
-      - class: gpu # Also gets the taint of its worker class.
+      - class: gpu # Also gets the taint of its worker class. A list of taints in this entry would replace that taint.
         name: training
         replicas: 1

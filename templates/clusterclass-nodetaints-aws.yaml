@@ -23,8 +23,11 @@ spec:
   workers:
     machineDeployments:
     - class: default-worker
-      # With Cluster API's feature gate MachineTaintPropagation, this line taints every pool of this worker class.
-      # taints: [{key: example.com/gpu, effect: NoSchedule, propagation: Always}]
+      # With Cluster API's feature gate MachineTaintPropagation, this list applies to every pool of this worker class.
+      # Its first item taints the Nodes. The second holds new Nodes: first prepare each Cluster, as docs/how-to/clusterclasses.md describes.
+      # taints:
+      # - {key: example.com/gpu, effect: NoSchedule, propagation: Always}
+      # - {key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule, propagation: OnInitialization}
       # With a NodeGate or Aether, this line stops a rollout at the first gated Node. See docs/api/nodegate.md.
       # readinessGates: [{conditionType: NodeGated, polarity: Negative}]
       bootstrap:
