@@ -27,13 +27,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-const scheduledMachinePage = "docs/api/scheduledmachine.md"
-
-// followExample runs the commands of a section, and expects the page to show their whole output. An ellipsis
-// replaces only text within one line, so that a new line in the output fails.
-func followExample(heading string) {
+// followExample saves the manifests of a page, runs the commands of a section, and expects the page to show their whole
+// output. An ellipsis replaces only text within one line, so that a new line in the output fails.
+func followExample(pageName, heading string) {
 	GinkgoHelper()
-	section, err := doctest.ReadSection(scheduledMachinePage, heading)
+	page, err := doctest.Read(pageName)
+	Expect(err).NotTo(HaveOccurred())
+	Expect(page.Save(directory)).To(Succeed())
+
+	section, err := doctest.ReadSection(pageName, heading)
 	Expect(err).NotTo(HaveOccurred())
 	Expect(section.Commands).NotTo(BeEmpty())
 
@@ -46,25 +48,34 @@ func followExample(heading string) {
 }
 
 var _ = Describe("The page of ScheduledMachine shows the output of the commands that", func() {
-	BeforeEach(func() {
-		page, err := doctest.Read(scheduledMachinePage)
-		Expect(err).NotTo(HaveOccurred())
-		Expect(page.Save(directory)).To(Succeed())
-	})
+	const page = "docs/api/scheduledmachine.md"
 
 	It("start a host and turn it off", func() {
 		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine night-worker") })
 
-		followExample("Try it in the demo")
+		followExample(page, "Try it in the demo")
 		Expect(warningsAbout("night-worker")).To(BeEmpty())
 
-		followExample("Turn a host off")
+		followExample(page, "Turn a host off")
 	})
 
 	It("reserve a host with a label and taints", func() {
 		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine trainer") })
 
-		followExample("Reserve a Machine with taints")
+		followExample(page, "Reserve a Machine with taints")
 		Expect(warningsAbout("trainer")).To(BeEmpty())
 	})
+})
+
+var _ = It("The page of Node taints shows the output of the commands that check the taints of a pool", func() {
+	followExample("docs/api/node-taints.md", "Check the taints")
+
+	admin.Runs("kubectl delete scheduledpool taints-only")
+	enter("kubectl 5spot nodes md/workers", `workers +true +-\n$`)
+})
+
+var _ = It("The page of NodeGate shows the output of the commands that gate and release a Node", func() {
+	DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine/first nodegate/driver") })
+
+	followExample("docs/api/nodegate.md", "Try it in the demo")
 })
