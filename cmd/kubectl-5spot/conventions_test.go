@@ -43,7 +43,7 @@ func TestCommandsSelectObjectsAndFormatOutput(t *testing.T) {
 		"explain nobody batch-worker":                                                `^Unknown: StatusOutOfDate. Machine batch-worker exists`,
 		"explain -A":                                                                 `^default: Machine batch-worker exists`,
 		"explain nodes -l team=a -o jsonpath={.items[*].sections[0].summary}":        `^Machine batch-worker exists.$`,
-		"nodes -l team=a --no-headers":                                               `^batch-worker +- +ip-10-0-42-17 +Unknown`,
+		"nodes -l team=a --no-headers":                                               `^default +batch-worker `,
 		"nodes -l team=b":                                                            `^No Nodes found in namespace default with the labels team=b`,
 		"nodes ip-10-0-42-17 -o go-template={{.name}}":                               `^batch-worker$`,
 		"version -v=0":                                                               `^kubectl 5spot version \S+\n$`,

@@ -54,7 +54,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details. The taints of NodeGates\n" +
 			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
 			"The column NODE appears if a Node's name differs from its Machine's, and the column of an owner other than 5-Spot\n" +
-			"if that owner has a taint. -o wide always shows them.\n\n" +
+			"if that owner has a taint. -o wide always shows them, and --no-headers shows all columns.\n\n" +
 			"NAME is a Machine or Node, or else a ScheduledPool. sp/NAME, md/NAME, mp/NAME and cluster/NAME select all their Nodes.\n" +
 			"-l matches the labels of the Node, its Machine and its ScheduledMachine.",
 		Example: `  # List Nodes with short taint keys, such as gpu for nvidia.com/gpu
@@ -251,6 +251,10 @@ func ownerHeader(owner taints.Owner) string { return strings.ToUpper(string(owne
 
 // hiddenColumns reports by header which columns to leave out, because generated names already make the table wide.
 func hiddenColumns(reports []nodeReport, options tableOptions) map[string]bool {
+	if options.noHeaders {
+		return nil // Without a header, a reader or a script identifies a column only by its position.
+	}
+
 	hidden := map[string]bool{"NAMESPACE": !options.namespaces}
 	if options.wide {
 		return hidden

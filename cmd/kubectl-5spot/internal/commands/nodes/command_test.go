@@ -95,7 +95,7 @@ NAME    CLUSTER   POOL   NODE    READY   5-SPOT   ADMIN   CLUSTER API   AETHER  
 night   ci        -      night   true    -        -       -             -        -
 `},
 		{"no headers", []nodeReport{night}, tableOptions{noHeaders: true}, `
-night   ci    -     true   -
+team   night   ci    -     night   true   -     -     -     -     -
 `},
 	} {
 		t.Run(row.name, func(t *testing.T) {
