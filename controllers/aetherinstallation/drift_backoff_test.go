@@ -21,6 +21,8 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 func TestDriftDelayBacksOffExponentially(t *testing.T) {
@@ -29,4 +31,20 @@ func TestDriftDelayBacksOffExponentially(t *testing.T) {
 	} {
 		NewWithT(t).Expect(driftDelay(rounds)).To(Equal(pause), "after %d corrections", rounds)
 	}
+}
+
+// Pods cannot start while the DaemonSet is missing, and the backoff can last an hour.
+func TestDeferCorrectionsDoesNotDelayRestoringADeletedDaemonSet(t *testing.T) {
+	g := NewWithT(t)
+	desired := renderWithDirs(g, usual)
+	ds := desired[indexOf(desired, agentsID)]
+	backoff := newClusterState().drift
+	backoff.objects[agentsID] = &driftHistory{desiredHash: sourceHash(ds), driftedDigest: appliedDigest(ds), notBefore: time.Now().Add(maxDriftDelay)}
+	inv := &inventory{parent: &corev1.ConfigMap{}, members: map[string]client.Object{agentsID: ds}}
+	backoff.deferCorrections(inv, desired)
+	g.Expect(inv.canSkipApply(ds)).To(BeTrue(), "the correction of a change is deferred")
+
+	delete(inv.members, agentsID)
+	backoff.deferCorrections(inv, desired)
+	g.Expect(inv.canSkipApply(ds)).To(BeFalse())
 }

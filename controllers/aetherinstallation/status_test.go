@@ -58,3 +58,13 @@ func TestSummarizeStatusDoesNotCountAWaitTowardTheLimitOfAStart(t *testing.T) {
 		})
 	}
 }
+
+// readyGeneration lets the rollout continue with the next Cluster.
+func TestSummarizeStatusSetsReadyGenerationOnlyForAnAppliedSpec(t *testing.T) {
+	for reason, want := range map[string]int64{v1alpha1.AetherAppliedReason: 2, v1alpha1.WaitingForRolloutReason: 0, v1alpha1.ChangedByOthersReason: 0} {
+		s := &scope{installation: &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Generation: 2}}, rolloutDone: true}
+		s.setCondition(v1alpha1.AppliedCondition, metav1.ConditionTrue, reason, "")
+		s.summarizeStatus()
+		NewWithT(t).Expect(s.installation.Status.ReadyGeneration).To(Equal(want), reason)
+	}
+}

@@ -143,3 +143,24 @@ func TestNodesPossiblyMissed(t *testing.T) {
 	inv.parent.Annotations = map[string]string{nodeRecordAnnotation: "true"}
 	g.Expect(nodesPossiblyMissed(inv, findAgents(unpatched), snapshot)).To(BeEmpty())
 }
+
+// Any one trace is enough, because a user can delete the others.
+func TestMayHaveHadAgentsNeedsOnlyOneTrace(t *testing.T) {
+	parent, member := &corev1.ConfigMap{}, &metav1.PartialObjectMetadata{}
+	for name, row := range map[string]struct {
+		inventory       inventory
+		readyGeneration int64
+		want            bool
+	}{
+		"only the Namespace exists":        {inventory: inventory{members: map[string]client.Object{"namespace": member}}},
+		"the install ended before agents":  {inventory: inventory{parent: parent, members: map[string]client.Object{"namespace": member, "role": member}}},
+		"the DaemonSet exists":             {inventory: inventory{parent: parent, members: map[string]client.Object{agentsID: member}}, want: true},
+		"the parent records the DaemonSet": {inventory: inventory{parent: &corev1.ConfigMap{Data: map[string]string{agentsID: "digest"}}}, want: true},
+		"the parent was deleted":           {inventory: inventory{members: map[string]client.Object{"namespace": member, "role": member}}, want: true},
+		"Aether was Ready once":            {readyGeneration: 1, want: true},
+	} {
+		s := &scope{installation: &v1alpha1.AetherInstallation{}}
+		s.installation.Status.ReadyGeneration = row.readyGeneration
+		NewWithT(t).Expect(s.mayHaveHadAgents(&row.inventory)).To(Equal(row.want), name)
+	}
+}

@@ -18,9 +18,16 @@ package aetherinstallation
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func TestFewNodesMissingAllowsOneNodeOrTenPercent(t *testing.T) {
@@ -55,4 +62,40 @@ func TestDeploymentProblemDoesNotCountOldPods(t *testing.T) {
 	g.Expect(deploymentProblem(d)).NotTo(BeEmpty())
 	d.Status.Replicas = 1
 	g.Expect(deploymentProblem(d)).To(BeEmpty())
+}
+
+func TestReportWorkloadsHoldsTheRolloutUntilEnoughNewAgentsAreReady(t *testing.T) {
+	const hash = "new"
+	for name, row := range map[string]struct {
+		// updated and available count the agents of 10 Nodes.
+		updated, available int32
+		isUnobserved       bool
+		elapsed            time.Duration
+		done               bool
+	}{
+		"all agents are new and Ready":        {updated: 10, available: 10, done: true},
+		"the status describes the old agents": {updated: 10, available: 10, isUnobserved: true},
+		"the Ready agents are old":            {updated: 1, available: 10},
+		"one agent is late":                   {updated: 10, available: 9, elapsed: nodeProgressDeadline - time.Second},
+		"one agent has missed the deadline":   {updated: 10, available: 9, elapsed: nodeProgressDeadline, done: true},
+		"two agents have missed the deadline": {updated: 10, available: 8, elapsed: nodeProgressDeadline},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ds := &appsv1.DaemonSet{
+				ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(noon), Annotations: map[string]string{v1alpha1.SourceHashAnnotation: hash}},
+				Status:     appsv1.DaemonSetStatus{DesiredNumberScheduled: 10, UpdatedNumberScheduled: row.updated, NumberAvailable: row.available},
+			}
+			if row.isUnobserved {
+				ds.Generation++
+			}
+			guard := &appsv1.Deployment{Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: 1}}
+			guard.Spec.Template.Annotations = map[string]string{agentsAnnotation: hash}
+			inv := &inventory{observedAt: noon.Add(row.elapsed), members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: cachedObject{Object: guard}}}
+
+			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState(), currentRelease: true}
+			r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{live: fake.NewClientBuilder().Build()}}}
+			r.reportWorkloads(t.Context(), s, inv)
+			NewWithT(t).Expect(s.rolloutDone).To(Equal(row.done))
+		})
+	}
 }
