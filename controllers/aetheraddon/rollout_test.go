@@ -171,3 +171,26 @@ func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 		}
 	})
 }
+
+// The rollout does not wait for a Cluster that counts as Ready, so a broken change would reach all Clusters.
+func TestWithSpecKeepsAClusterReadyOnlyIfItsWorkloadsStayTheSame(t *testing.T) {
+	for name, row := range map[string]struct {
+		change            func(*v1alpha1.AetherInstallationSpec)
+		wasReady, isReady bool
+	}{
+		"a takeover":                  {func(spec *v1alpha1.AetherInstallationSpec) { spec.AddonName = "other" }, true, true},
+		"a takeover of a failed spec": {func(spec *v1alpha1.AetherInstallationSpec) { spec.AddonName = "other" }, false, false},
+		"a new release":               {func(spec *v1alpha1.AetherInstallationSpec) { spec.Release = "r2" }, true, false},
+		"a new image":                 {func(spec *v1alpha1.AetherInstallationSpec) { spec.Images.Agent = "agent:v2" }, true, false},
+	} {
+		m := &member{installation: deselected().installation}
+		if !row.wasReady {
+			m.installation.Generation++
+		}
+		spec := m.installation.Spec
+		row.change(&spec)
+		m.installation = m.withSpec(spec)
+		m.installation.Generation++
+		NewWithT(t).Expect(m.becameReady()).To(Equal(row.isReady), name)
+	}
+}
