@@ -25,6 +25,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -89,4 +90,14 @@ func TestNewCanaryHasNoCredentialsOfGuard(t *testing.T) {
 	c := pod.Containers[0]
 	g.Expect(c.Env).To(ConsistOf(corev1.EnvVar{Name: agent.CanaryEnv, Value: "true"}))
 	g.Expect([]any{pod.Volumes, pod.InitContainers, c.Args, c.EnvFrom, c.VolumeMounts, c.Ports}).To(HaveEach(BeEmpty()))
+}
+
+// The spec can change again before the canary of the previous change is deleted.
+func TestLastVerifiedHashIgnoresTheCanaryOfAnotherVersion(t *testing.T) {
+	g := NewWithT(t)
+	canary := &appsv1.Deployment{Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: 1}}
+	canary.Spec.Template.Annotations = map[string]string{agentsAnnotation: "tested"}
+	s, inv := &scope{}, &inventory{members: map[string]client.Object{canaryID: cachedObject{Object: canary}}}
+	g.Expect(s.lastVerifiedHash(inv, "tested")).To(Equal("tested"))
+	g.Expect(s.lastVerifiedHash(inv, "next")).To(BeEmpty())
 }
