@@ -52,10 +52,10 @@ func (inv *inventory) recordCNIDirs(ctx context.Context, live client.Client, des
 }
 
 // usedCNIDirs returns the recorded CNI directories plus those of the current and the desired DaemonSet.
-// The current directories may be unrecorded if an earlier release installed the agents.
+// The current directories may be unrecorded if an earlier release or the kustomize base installed the agents.
 func (inv *inventory) usedCNIDirs(desired []*unstructured.Unstructured) []agent.Folders {
 	used := inv.recordedCNIDirs()
-	for _, ds := range []*appsv1.DaemonSet{inv.agents(), findAgents(desired)} {
+	for _, ds := range []*appsv1.DaemonSet{inv.agents(), inv.unadoptedAgents, findAgents(desired)} {
 		if ds == nil {
 			continue
 		}

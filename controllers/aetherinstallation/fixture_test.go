@@ -96,6 +96,17 @@ func newInstalledFixture(t *testing.T) *fixture {
 	return f
 }
 
+// newFixtureWithKustomizeBase returns a fixture in which a user has installed Aether with kustomize, and Node a runs
+// a Ready agent. The AetherInstallation has not been reconciled yet.
+func newFixtureWithKustomizeBase(t *testing.T) *fixture {
+	f := newFixture(t)
+	for _, o := range fromBase(f, "team", "network") {
+		f.Expect(f.live.Create(f.ctx, o)).To(Succeed())
+	}
+	f.rollOut()
+	return f
+}
+
 // apply counts the writes to the agent DaemonSet, and increments its generation as an API server does.
 func (f *fixture) apply(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
 	if applied, isObject := o.(client.Object); isObject && memberID(applied) == agentsID {

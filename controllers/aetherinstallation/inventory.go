@@ -76,6 +76,9 @@ type inventory struct {
 	// members holds the applied objects by ID. For kinds other than DaemonSet and Deployment, only metadata is
 	// read.
 	members map[string]client.Object
+	// unadoptedAgents is an agent DaemonSet that is not in the ApplySet yet, such as one from the kustomize base.
+	// syncLive sets it before it applies anything.
+	unadoptedAgents *appsv1.DaemonSet
 	// deferred holds the IDs of objects that have drifted but are not corrected until their backoff expires.
 	deferred sets.Set[string]
 }

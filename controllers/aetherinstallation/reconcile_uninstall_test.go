@@ -27,7 +27,9 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
@@ -117,10 +119,7 @@ func TestReconcileKeepsTheAgentsIfItMustNotUninstall(t *testing.T) {
 }
 
 func TestReconcileDoesNotUninstallAKustomizeBaseThatItNeverAdopted(t *testing.T) {
-	f := newFixture(t)
-	for _, o := range fromBase(f, "team", "network") {
-		f.Expect(f.live.Create(f.ctx, o)).To(Succeed())
-	}
+	f := newFixtureWithKustomizeBase(t)
 	f.edit(func(i *v1alpha1.AetherInstallation) {
 		i.Finalizers = []string{v1alpha1.AetherInstallationFinalizer}
 		i.OwnerReferences = []metav1.OwnerReference{{UID: "1"}}
@@ -143,4 +142,16 @@ func TestReconcileUninstallsWithTheWorkingImageAfterAFailedUpdate(t *testing.T) 
 	f.uninstall()
 	f.expectUninstallToWaitForNode()
 	f.Expect(agentImage(&f.agents().Spec.Template.Spec)).To(Equal(working))
+}
+
+func TestReconcileUninstallsFromTheCNIDirsOfAnAdoptedKustomizeBase(t *testing.T) {
+	f := newFixtureWithKustomizeBase(t)
+	f.edit(func(i *v1alpha1.AetherInstallation) {
+		i.Spec.Agent = v1alpha1.AetherAgent{CNIConfDir: k3s.Conf, CNIBinDir: k3s.Bin}
+	})
+	f.reconcile()
+	f.Expect(aether.CNIDirs(f.agents())).To(Equal(k3s))
+
+	f.uninstall()
+	f.Expect(aether.CleanupDirs(f.agents())).To(Equal([]agent.Folders{usual}))
 }

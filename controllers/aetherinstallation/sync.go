@@ -17,6 +17,7 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -150,6 +151,9 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 		return syncResult{}, err
 	}
 
+	if inv.agents() == nil {
+		inv.unadoptedAgents = agents.own
+	}
 	replaced := agents.foreign != nil && agents.own == nil
 	if s.deleting && replaced {
 		complete.foreignAgent = agents.foreign
@@ -169,19 +173,39 @@ func (r *Reconciler) syncLive(ctx context.Context, s *scope, live client.Client,
 			message: displayName(o) + " is being deleted by another user or controller; it will be recreated when the deletion completes",
 		}, nil
 	}
-	if next := findAgents(desired); !s.deleting && placementChanged(inv.agents(), next) {
-		if names := nodesLosingAgent(next, s.snapshot.nodes, s.snapshot.pods); len(names) > 0 {
-			return syncResult{
-				outcome: syncBlocked, reason: v1alpha1.NodesWouldLoseAgentReason, retryAfter: nodeRecheckInterval,
-				message: fmt.Sprintf("The spec was not applied because some Nodes would lose their agent and could no longer start Pods. "+
-					"Include them in spec.agent.tolerations or in the patch that excludes them, or delete AetherInstallation %s "+
-					"to uninstall and reinstall Aether. Nodes: %s", s.installation.Name, status.JoinTruncated(names)),
-			}, nil
-		}
+	loss, err := s.findAgentLoss(ctx, live, inv, findAgents(desired))
+	if err != nil {
+		return syncResult{}, err
+	}
+	if loss != "" {
+		return syncResult{outcome: syncBlocked, reason: v1alpha1.NodesWouldLoseAgentReason, message: loss, retryAfter: nodeRecheckInterval}, nil
 	}
 
 	s.state.cache.written = true
 	return complete, r.applyAndPrune(ctx, s, live, inv, desired)
+}
+
+// findAgentLoss returns a message that names the Nodes that would lose their agent if next were applied, or "".
+func (s *scope) findAgentLoss(ctx context.Context, live client.Client, inv *inventory, next *appsv1.DaemonSet) (_ string, err error) {
+	if s.deleting || !placementChanged(cmp.Or(inv.agents(), inv.unadoptedAgents), next) {
+		return "", nil
+	}
+	if s.snapshot == nil { // refreshNodes lists the Nodes only for a DaemonSet in the ApplySet.
+		if s.snapshot, err = takeSnapshot(ctx, live); err != nil {
+			return "", err
+		}
+	}
+	names := nodesLosingAgent(next, s.snapshot.nodes, s.snapshot.pods)
+	if len(names) == 0 {
+		return "", nil
+	}
+
+	reinstall := "delete AetherInstallation " + s.installation.Name + " to uninstall and reinstall Aether"
+	if !s.mayHaveHadAgents(inv) { // Deleting the AetherInstallation would leave these agents in place.
+		reinstall = "uninstall the agents that were installed with kustomize"
+	}
+	return fmt.Sprintf("The spec was not applied because some Nodes would lose their agent and could no longer start Pods. "+
+		"Include them in spec.agent.tolerations or in the patch that excludes them, or %s. Nodes: %s", reinstall, status.JoinTruncated(names)), nil
 }
 
 // compare computes the desired objects and reports whether the inventory matches them. An object whose
