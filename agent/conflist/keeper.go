@@ -105,31 +105,40 @@ func (k *Keeper) Run(ctx context.Context) error {
 		}
 		polling = err != nil
 
-		// The runtime's settings determine which file to repair, and a loaded drop-in ends a series of repairs.
-		if k.lastRuntimeConfig().queriedAt.IsZero() || k.currentProblem().repairs >= maxConsecutiveRepairs {
-			k.queryRuntime(ctx)
-		}
-		expectedDropIn := k.lastRuntimeConfig().expectsDropIn()
-		repaired, err := k.repair()
-		k.recordResult(repaired, err)
-		var timeout time.Duration
-		debounce := debounceDelay
-		if repaired != "" {
-			k.reportRepair(repaired)
-			timeout, debounce = minRepairInterval, minRepairInterval // Check soon whether aether-cni was removed from the CNI configuration again.
-		} else {
-			timeout = k.queryRuntime(ctx)
-		}
-		// Poll if the problem can be resolved without a watch event. For example, a missing plugin may be
-		// added in a subdirectory, which is not watched. Nor does an event announce a deleted drop-in, or a
-		// downgraded runtime that ignores it.
-		usesDropIn := expectedDropIn || k.lastRuntimeConfig().expectsDropIn()
-		if polling || usesDropIn || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
+		timeout, debounce := k.checkAndRepair(ctx)
+		if polling {
 			timeout = minRepairInterval
 		}
 		watcher.wait(ctx, k.clock(), timeout, debounce)
 	}
 	return nil
+}
+
+// checkAndRepair makes one pass over the CNI configuration. It returns the delay until the next pass: timeout applies
+// if no file changes, and debounce applies from the first change.
+func (k *Keeper) checkAndRepair(ctx context.Context) (timeout, debounce time.Duration) {
+	// The runtime's settings determine which file to repair, and a loaded drop-in ends a series of repairs.
+	if k.lastRuntimeConfig().queriedAt.IsZero() || k.currentProblem().repairs >= maxConsecutiveRepairs {
+		k.queryRuntime(ctx)
+	}
+	expectedDropIn := k.lastRuntimeConfig().expectsDropIn()
+
+	repaired, err := k.repair()
+	k.recordResult(repaired, err)
+	if repaired != "" {
+		k.reportRepair(repaired)
+		return minRepairInterval, minRepairInterval // Check soon whether aether-cni was removed from the CNI configuration again.
+	}
+
+	untilNextQuery := k.queryRuntime(ctx)
+	// Poll if the problem can be resolved without a watch event. For example, a missing plugin may be
+	// added in a subdirectory, which is not watched. Nor does an event announce a deleted drop-in, or a
+	// downgraded runtime that ignores it.
+	usesDropIn := expectedDropIn || k.lastRuntimeConfig().expectsDropIn()
+	if usesDropIn || errors.Is(err, ErrChanged) || errors.Is(err, ErrNoPlugins) {
+		return minRepairInterval, debounceDelay
+	}
+	return untilNextQuery, debounceDelay
 }
 
 func (k *Keeper) clock() clock.WithTicker {
