@@ -17,35 +17,18 @@ limitations under the License.
 package main
 
 import (
-	"fmt"
-	"os"
-	"slices"
-	"strings"
-
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/cache"
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/diff"
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/sync"
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/utils/kube"
 	"github.com/argoproj/argo-cd/gitops-engine/pkg/utils/tracing"
 	"github.com/go-logr/logr"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/yaml"
 )
 
-// isSynced reports whether the objects match the cluster. It uses the compare options from the Application's manifest.
-func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured.Unstructured, applicationFile string) (bool, error) {
-	data, err := os.ReadFile(applicationFile)
-	if err != nil {
-		return false, err
-	}
-	var app metav1.PartialObjectMetadata
-	if err := yaml.Unmarshal(data, &app); err != nil {
-		return false, fmt.Errorf("reading the Application: %w", err)
-	}
-	options := strings.Split(app.Annotations["argocd.argoproj.io/compare-options"], ",")
-
+// isSynced reports whether the objects match the cluster.
+func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured.Unstructured, app options) (bool, error) {
 	found, err := live.GetManagedLiveObjs(objects, isTracked)
 	if err != nil {
 		return false, err
@@ -63,8 +46,9 @@ func isSynced(cfg *rest.Config, live cache.ClusterCache, objects []*unstructured
 		diff.WithManager(fieldManager),
 		diff.WithGVKParser(live.GetGVKParser()),
 		diff.WithServerSideDryRunner(diff.NewK8sServerSideDryRunner(applier)),
-		diff.WithServerSideDiff(slices.Contains(options, "ServerSideDiff=true")),
-		diff.WithIgnoreMutationWebhook(!slices.Contains(options, "IncludeMutationWebhook=true")),
+		diff.WithStructuredMergeDiff(app.serverSideApply),
+		diff.WithServerSideDiff(app.serverSideDiff),
+		diff.WithIgnoreMutationWebhook(!app.includeMutationWebhook),
 	)
 	if err != nil {
 		return false, err

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Command argocd syncs the objects of a Git repository to the cluster in KUBECONFIG, using Argo CD's sync engine.
-// It behaves like the application controller for an Application that only enables pruning
+// It behaves like the application controller for an Application that enables pruning
 // (https://github.com/argoproj/argo-cd/blob/c9c369efcc5b/controller/sync.go). It then waits until all objects are
 // healthy, like `argocd app wait`.
 package main
@@ -53,22 +53,27 @@ const (
 
 func main() {
 	settings := flag.String("settings", os.DevNull, "the ConfigMap argocd-cm")
-	applicationFile := flag.String("application", "", "a manifest of the Application; if set, sync only if the objects are OutOfSync, as automated sync does")
+	applicationFile := flag.String("application", os.DevNull, "a manifest with the compare options and sync options of the Application")
+	automated := flag.Bool("automated", false, "print the sync status, and sync only if it is OutOfSync, as automated sync does")
 	timeout := flag.Duration("timeout", time.Minute, "how long all of it may take")
 	flag.Parse()
-	if err := run(context.Background(), flag.Arg(0), *settings, *applicationFile, *timeout); err != nil {
+	if err := run(context.Background(), flag.Arg(0), *settings, *applicationFile, *automated, *timeout); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
 	}
 }
 
-func run(ctx context.Context, manifests, settings, applicationFile string, timeout time.Duration) error {
+func run(ctx context.Context, manifests, settings, applicationFile string, automated bool, timeout time.Duration) error {
 	cfg, err := clientcmd.BuildConfigFromFlags("", os.Getenv(clientcmd.RecommendedConfigPathEnvVar))
 	if err != nil {
 		return err
 	}
 	cfg.QPS, cfg.Burst = 50, 100 // These are Argo CD's defaults.
 	checks, err := readChecks(settings)
+	if err != nil {
+		return err
+	}
+	app, err := readOptions(applicationFile)
 	if err != nil {
 		return err
 	}
@@ -95,8 +100,8 @@ func run(ctx context.Context, manifests, settings, applicationFile string, timeo
 	if err := live.EnsureSynced(); err != nil {
 		return err
 	}
-	if applicationFile != "" {
-		synced, err := isSynced(cfg, live, objects, applicationFile)
+	if automated {
+		synced, err := isSynced(cfg, live, objects, app)
 		if err != nil {
 			return err
 		}
@@ -106,7 +111,7 @@ func run(ctx context.Context, manifests, settings, applicationFile string, timeo
 		}
 		fmt.Println("OutOfSync")
 	}
-	return reconcile(ctx, cfg, live, objects, checks, timeout)
+	return reconcile(ctx, cfg, live, objects, app, checks, timeout)
 }
 
 // trackingID returns a value that is unique to the object, so that a copied annotation does not make Argo CD an owner.
@@ -115,7 +120,7 @@ func trackingID(o *unstructured.Unstructured) string {
 	return fmt.Sprintf("%s:%s/%s:%s/%s", application, gvk.Group, gvk.Kind, o.GetNamespace(), o.GetName())
 }
 
-func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, objects []*unstructured.Unstructured, checks health.HealthOverride, timeout time.Duration) error {
+func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, objects []*unstructured.Unstructured, app options, checks health.HealthOverride, timeout time.Duration) error {
 	kubectl := &kube.KubectlCmd{Log: logr.Discard(), Tracer: tracing.NopTracer{}}
 	phase, message, began := common.OperationRunning, "", metav1.Now()
 	var results []common.ResourceSyncResult
@@ -133,7 +138,9 @@ func reconcile(ctx context.Context, cfg *rest.Config, live cache.ClusterCache, o
 			sync.WithLogr(logr.Discard()),
 			sync.WithInitialState(phase, message, results, began),
 			sync.WithPrune(true),
+			sync.WithServerSideApply(app.serverSideApply),
 			sync.WithServerSideApplyManager(fieldManager),
+			sync.WithClientSideApplyMigration(true, common.DefaultClientSideApplyMigrationManager),
 			sync.WithHealthOverride(checks),
 			sync.WithSyncWaveHook(pause),
 		)

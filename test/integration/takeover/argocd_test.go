@@ -25,40 +25,85 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 )
 
+// application is the path of a file with the settings of an Argo CD Application.
+type application string
+
+const defaultApplication application = os.DevNull
+
 var syncStatus = regexp.MustCompile(`(?m)^(Synced|OutOfSync)$`)
 
+// documentedApplication returns the settings of the guide.
+func documentedApplication() application {
+	GinkgoHelper()
+	guide, err := doctest.Read("docs/how-to/git-to-production.md")
+	Expect(err).NotTo(HaveOccurred())
+	dir := GinkgoT().TempDir()
+	Expect(guide.Save(dir)).To(Succeed())
+	return application(filepath.Join(dir, "application-patch.yaml"))
+}
+
+// withoutSyncOptions returns an Application that compares in the same way, but applies on the client side.
+func (a application) withoutSyncOptions() application {
+	GinkgoHelper()
+	data, err := os.ReadFile(string(a))
+	Expect(err).NotTo(HaveOccurred())
+	settings := &unstructured.Unstructured{}
+	Expect(yaml.Unmarshal(data, &settings.Object)).To(Succeed())
+	unstructured.RemoveNestedField(settings.Object, "spec", "syncPolicy", "syncOptions")
+	return application(writeManifest(settings))
+}
+
+// autoSync syncs a manifest if it is OutOfSync, and returns the sync status that it had before.
+func (a application) autoSync(manifest string) string {
+	GinkgoHelper()
+	return syncStatus.FindString(run(gitOpsTool(binaries.ArgoCD), "-application", string(a), "-automated", manifest))
+}
+
+// syncByHand syncs a manifest regardless of its sync status.
+func (a application) syncByHand(manifest string) {
+	GinkgoHelper()
+	run(gitOpsTool(binaries.ArgoCD), "-application", string(a), manifest)
+}
+
 var _ = Describe("A pool in an Argo CD Application", expectations.Periodic, func() {
-	DescribeTable("is in sync while it sleeps, and is resized at night, with the compare options of the guide", func(s *source) {
-		guide, err := doctest.Read("docs/how-to/git-to-production.md")
-		Expect(err).NotTo(HaveOccurred())
-		dir := GinkgoT().TempDir()
-		Expect(guide.Save(dir)).To(Succeed())
-		documented := filepath.Join(dir, "application-patch.yaml")
-		// autoSync syncs the Application, and returns the sync status that it had before.
-		autoSync := func(application string) string {
-			return syncStatus.FindString(run(gitOpsTool(binaries.ArgoCD), "-application", application, s.file()))
-		}
-		s.apply = func(*source) { autoSync(documented) }
+	DescribeTable("is in sync while it sleeps, and is resized at night, with the settings of the guide", func(s *source) {
+		documented := documentedApplication()
+		s.apply = func(*source) { documented.autoSync(s.file()) }
 
 		f := startFleet("argocd-"+s.name, s)
 		f.sleep()
-		Expect(autoSync(os.DevNull)).To(Equal("OutOfSync"), "with the default options")
-		Expect(autoSync(documented)).To(Equal("Synced"))
+		Expect(documented.autoSync(s.file())).To(Equal("Synced"))
 		s.size = 2
-		Expect(autoSync(documented)).To(Equal("OutOfSync"))
-		Expect(autoSync(documented)).To(Equal("Synced"))
+		Expect(documented.autoSync(s.file())).To(Equal("OutOfSync"))
+		Expect(documented.autoSync(s.file())).To(Equal("Synced"))
 		f.haveSaved(Default)
 		f.areAsleep(Default)
 		f.wake()
-		Expect(autoSync(documented)).To(Equal("Synced"))
+		Expect(documented.autoSync(s.file())).To(Equal("Synced"))
 	},
-		Entry("for replicas that it applies on the client side", &source{name: "client"}),
-		Entry("for bounds that it applies on the server side", &source{name: "server", bounds: true, syncOptions: "ServerSideApply=true"}),
+		Entry("for replicas", &source{name: "replicas"}),
+		Entry("for bounds", &source{name: "bounds", bounds: true}),
 	)
+
+	It("is OutOfSync at night with the default settings, and keeps sleeping when it is switched to those of the guide", func() {
+		s := &source{name: "pool", apply: func(s *source) { defaultApplication.autoSync(s.file()) }}
+		f := startFleet("argocd-switch", s)
+		f.sleep()
+		Expect(defaultApplication.autoSync(s.file())).To(Equal("OutOfSync"))
+
+		documented := documentedApplication()
+		documented.syncByHand(s.file())
+		Expect(documented.autoSync(s.file())).To(Equal("Synced"))
+		f.haveSaved(Default)
+		f.areAsleep(Default)
+		f.wake()
+	})
 })

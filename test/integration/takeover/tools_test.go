@@ -59,8 +59,6 @@ type source struct {
 	size, maxSize       int
 	bounds, machinePool bool
 	revision            int
-	// syncOptions are those of Argo CD.
-	syncOptions string
 }
 
 func (s *source) labels() map[string]string {
@@ -86,9 +84,6 @@ func (s *source) manifest() *unstructured.Unstructured {
 	md := environment.MachineDeployment(cluster, s.name, cluster, 0)
 	md.Labels = s.labels()
 	md.Spec.Replicas, md.Annotations = s.replicasAndAnnotations()
-	if s.syncOptions != "" {
-		metav1.SetMetaDataAnnotation(&md.ObjectMeta, "argocd.argoproj.io/sync-options", s.syncOptions)
-	}
 	md.Spec.Selector.MatchLabels = map[string]string{clusterv1.ClusterNameLabel: cluster, clusterv1.MachineDeploymentNameLabel: s.name}
 	md.Spec.Template.ObjectMeta = clusterv1.ObjectMeta{Labels: md.Spec.Selector.MatchLabels, Annotations: withoutDrain()}
 	var typed client.Object = md
