@@ -88,7 +88,7 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 	if r.Pods && !skipsWait(p.drainTimeout(m)) {
 		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
 		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
-			"To wait longer, increase nodeDrainTimeout. If a Pod may stop with its host, select it in a MachineDrainRule with the behavior Skip.")
+			"The remedy depends on why they stayed or returned (see docs/troubleshooting.md#a-drain-timed-out).")
 	}
 	if len(reasons) == 0 {
 		return Loss{}

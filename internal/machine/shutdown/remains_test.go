@@ -66,7 +66,9 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 	}
 }
 
-func TestJudgeNamesTheRemainingPodsAndTheRuleThatSkipsThem(t *testing.T) {
+func TestJudgePointsToTheRemediesAndNamesTheRemainingPods(t *testing.T) {
 	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", WaitsEndedAt: noon}).Failure
-	NewWithT(t).Expect(failed.Message).To(MatchRegexp("MachineDrainRule with the behavior Skip.*Pod jobs/build"))
+	g := NewWithT(t)
+	g.Expect(failed.Message).To(MatchRegexp(`docs/troubleshooting\.md#a-drain-timed-out.*Pod jobs/build`))
+	g.Expect(failed.Message).NotTo(ContainSubstring("nodeDrainTimeout"), "a longer timeout does not help if evicted Pods return")
 }
