@@ -68,10 +68,14 @@ var _ = Describe("The page of ScheduledMachine shows the output of the commands 
 })
 
 var _ = It("The page of Node taints shows the output of the commands that check the taints of a pool", func() {
-	followExample("docs/api/node-taints.md", "Check the taints")
+	DeferCleanup(func() {
+		admin.Runs("kubectl delete scheduledpool taints-only")
+		// Other specs list all Nodes that the provider manages, so wait until this Node is no longer one of them.
+		enter("kubectl get machines -l cluster.x-k8s.io/deployment-name=workers"+
+			` -o jsonpath='{.items[*].status.conditions[?(@.type=="NodeTainted")].type}'`, `^$`)
+	})
 
-	admin.Runs("kubectl delete scheduledpool taints-only")
-	enter("kubectl 5spot nodes md/workers", `workers +true +-\n$`)
+	followExample("docs/api/node-taints.md", "Check the taints")
 })
 
 var _ = It("The page of NodeGate shows the output of the commands that gate and release a Node", func() {
