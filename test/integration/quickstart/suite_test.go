@@ -41,6 +41,8 @@ var (
 	ctx      context.Context
 	env      *environment.Environment
 	workload *environment.Workload
+	// now is the manager's clock. A spec that advances it must reset it, because the plugin uses the real time.
+	now = &environment.Clock{}
 	// directory stands for the reader's checkout.
 	directory string
 	admin     terminal.User
@@ -60,7 +62,7 @@ var _ = BeforeSuite(func() {
 		ExtraArgs: []string{"--disable-admission-plugins=TaintNodesByCondition,ServiceAccount"},
 	})
 	Expect(err).NotTo(HaveOccurred())
-	expectations.StartManager(env, environment.ManagerOptions{})
+	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
 
 	// The demo leaves these pools behind.
 	Expect(env.AddMachineTemplates(ctx, "workers", infrav1.HostMachineSpec{})).To(Succeed())
