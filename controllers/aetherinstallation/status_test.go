@@ -23,10 +23,14 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func TestSummarizeStatusDoesNotCountAWaitTowardTheLimitOfAStart(t *testing.T) {
@@ -67,4 +71,18 @@ func TestSummarizeStatusSetsReadyGenerationOnlyForAnAppliedSpec(t *testing.T) {
 		s.summarizeStatus()
 		NewWithT(t).Expect(s.installation.Status.ReadyGeneration).To(Equal(want), reason)
 	}
+}
+
+// The rollout skips an unreachable Cluster. After each restart of the manager, it would otherwise move on from a Cluster
+// that the change has broken.
+func TestHandleErrorDoesNotReportAClusterAsUnreachableBeforeTheFirstConnection(t *testing.T) {
+	g := NewWithT(t)
+	s := &scope{installation: &v1alpha1.AetherInstallation{}, cluster: &clusterv1.Cluster{}}
+	s.cluster.Status.Initialization.InfrastructureProvisioned = new(true)
+	r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{}, Secrets: fake.NewClientBuilder().Build()}}
+
+	action, result, err := r.handleError(t.Context(), s, clustercache.ErrClusterNotConnected)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(action).To(Equal(skipStatusUpdate))
+	g.Expect(result.RequeueAfter).To(BeNumerically(">", 0))
 }
