@@ -136,6 +136,47 @@ func TestKeeperWritesNoDropInThatMayNotWork(t *testing.T) {
 	}
 }
 
+// No Pod can start if a drop-in names a binary that does not exist.
+func TestKeeperWritesNoDropInWithoutTheBinary(t *testing.T) {
+	for name, list := range map[string]string{"beside inline plugins": plain, "beside other drop-ins": `{"cniVersion":"1.1.0","name":"n"}`} {
+		t.Run(name, func(t *testing.T) {
+			h := newHost(t)
+			h.Bin = t.TempDir()
+			write(t, h.path, list)
+			if list != plain {
+				h.Expect(os.Mkdir(filepath.Dir(h.dropIn), 0o755)).To(Succeed())
+				write(t, filepath.Join(filepath.Dir(h.dropIn), "10-bridge.conf"), `{"type":"bridge"}`)
+			}
+
+			h.queryRuntime(t.Context())
+			h.Expect(h.repair()).Error().To(MatchError(errNoBinary))
+			h.Expect(h.dropIn).NotTo(BeAnExistingFile())
+		})
+	}
+}
+
+// The Keeper does not watch subdirectories. Until its next pass, the agent is not Ready and the Node can be tainted.
+func TestCheckAndRepairPollsIfTheNextChangeMayBeInASubdirectory(t *testing.T) {
+	for name, row := range map[string]struct {
+		list            string
+		supportsDropIns bool
+		timeout         time.Duration
+	}{
+		"the entry is inline":                {chained, false, Recheck},
+		"the entry is also a drop-in":        {chained, true, minRepairInterval},
+		"the primary CNI has no drop-in yet": {`{"cniVersion":"1.1.0","name":"n"}`, false, minRepairInterval},
+	} {
+		h := newHost(t)
+		h.Ask = nil
+		if row.supportsDropIns {
+			h.Ask = containerdOf(h.path, true)
+		}
+		write(t, h.path, row.list)
+		timeout, _ := h.checkAndRepair(t.Context())
+		h.Expect(timeout).To(Equal(row.timeout), name)
+	}
+}
+
 func TestKeeperReplacesAnIgnoredDropInWithTheInlineEntry(t *testing.T) {
 	for name, change := range map[string]func(*host){
 		"containerd 1":           func(h *host) { h.Ask = containerdOf(h.path, false) },

@@ -253,3 +253,21 @@ func copyLate(dir, aside string) error {
 	return errors.Join(os.MkdirAll(aside, 0o755), replaceFile(aside, original, string(read)), istio(aside),
 		os.Rename(filepath.Join(aside, own), filepath.Join(dir, own)))
 }
+
+// A tool can read the configuration before the uninstall, and write its only copy afterwards.
+func TestUninstallKeepsANoOpPluginUntilItHasCleanedALateCopy(t *testing.T) {
+	n := newNode(t)
+	n.write(n.conf("10-n.conflist"), plain)
+	n.Expect(Install(n.Options)).To(Succeed())
+
+	synctest.Test(t, func(t *testing.T) {
+		g, ended := NewWithT(t), make(chan error, 1)
+		go func() { ended <- Uninstall(n.Options) }()
+		time.Sleep(settleDelay / 2)
+		g.Expect(os.WriteFile(n.conf("05-copy.conflist"), []byte(chained), 0o644)).To(Succeed())
+		binary, err := os.ReadFile(n.binary())
+		g.Expect(<-ended).To(Succeed())
+		g.Expect(string(binary), err).To(Equal(passThroughPlugin))
+	})
+	n.Expect(n.files()).To(Equal(map[string]string{"05-copy.conflist": plain, "10-n.conflist": plain}))
+}

@@ -51,3 +51,15 @@ func TestPreviousDirsResolveSymlinksWithinHostRoot(t *testing.T) {
 	g.Expect(err).To(MatchError(ContainSubstring("parsing the previous CNI directories, which must be a JSON array such as")))
 	g.Expect(Options{Root: root}.previousDirs()).To(BeEmpty())
 }
+
+// containerd 2 can load plugins from several directories, so the primary CNI's binary need not be beside Aether's.
+func TestInstallKeepsTheBinaryIfOnlyTheConfigurationDirectoryHasChanged(t *testing.T) {
+	n := newNode(t)
+	n.write(n.conf("10-n.conflist"), chained)
+	n.Expect(os.Remove(filepath.Join(n.BinDir, "bridge"))).To(Succeed())
+	n.Root = filepath.Dir(n.BinDir)
+	n.Former = `[{"conf":"/previous","bin":"/bin"}]`
+
+	n.Expect(Install(n.Options)).To(Succeed())
+	n.Expect(n.binary()).To(BeARegularFile())
+}
