@@ -193,6 +193,28 @@ func TestDaemonSetKeepsOldAgentUntilNewOneIsStable(t *testing.T) {
 	g.Expect(ds.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).NotTo(Equal("0"))
 	g.Expect(ds.Spec.Template.Spec.HostNetwork).To(BeTrue())
 	g.Expect(ds.Spec.MinReadySeconds).To(BeNumerically(">", 0))
+	g.Expect(ds.Spec.Template.Spec.Containers).To(HaveEach(HaveField("Ports", BeEmpty())), "the scheduler would not place both agents on one Node")
+}
+
+// A restart cannot repair a CNI configuration, and no Pod starts while the agent restarts.
+func TestAgentProbesCheckTheCNIConfigurationOnlyForReadiness(t *testing.T) {
+	g := NewWithT(t)
+	container := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet).Spec.Template.Spec.Containers[0]
+	g.Expect(container.ReadinessProbe.HTTPGet.Path).To(Equal("/readyz"))
+	g.Expect(container.LivenessProbe.HTTPGet.Path).To(Equal("/healthz"))
+}
+
+// The kubelet evicts no critical Pod. GKE admits such a Pod only if a ResourceQuota names its priority class.
+func TestAgentIsCriticalAndItsNamespaceAdmitsIt(t *testing.T) {
+	g := NewWithT(t)
+	objects := render(g, files(g), manifests.Base)
+	class := get[*appsv1.DaemonSet](g, objects, daemonSet).Spec.Template.Spec.PriorityClassName
+	g.Expect(class).To(Equal("system-node-critical"))
+
+	quota := get[*corev1.ResourceQuota](g, objects, "ResourceQuota/aether-system/aether")
+	g.Expect(quota.Spec.ScopeSelector.MatchExpressions).To(ConsistOf(HaveField("Values", ContainElement(class))))
+	namespace := get[*corev1.Namespace](g, objects, "Namespace/aether-system")
+	g.Expect(namespace.Labels).To(HaveKeyWithValue("pod-security.kubernetes.io/enforce", "privileged"))
 }
 
 func TestContainersHaveMinimalPrivileges(t *testing.T) {
