@@ -19,12 +19,15 @@ package guard
 import (
 	"context"
 	"fmt"
+	"sync/atomic"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	"golang.org/x/sync/errgroup"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -121,6 +124,67 @@ func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
 	g.Expect(events.Events).To(BeEmpty())
 	s, _ := r.store.Get(NewNode())
 	g.Expect(s.Startup.NeedsTaint(Now)).To(BeTrue())
+}
+
+// withoutAgents returns a guard that is the leader, and the Nodes of its cluster. Their grace period has ended.
+func withoutAgents(count int, funcs interceptor.Funcs) (*Reconciler, []*corev1.Node) {
+	var nodes []*corev1.Node
+	objects := []client.Object{agentsDaemonSet()}
+	for i := range count {
+		name := fmt.Sprint("node-", i)
+		node := NewNode(WithBootID("a"), WithUID(types.UID(name)))
+		pod := AgentPod(onNode, UnreadySince(Ago(time.Minute)))
+		node.Name, pod.Name, pod.Spec.NodeName = name, name, name
+		nodes, objects = append(nodes, node), append(objects, node, &pod)
+	}
+
+	c := interceptor.NewClient(holding(objects...), funcs)
+	r, _ := leading(c, c)
+	r.recorder = &record.FakeRecorder{}
+	for _, node := range nodes {
+		r.store.Observe(gate.Aether, node, Now)
+	}
+	return r, nodes
+}
+
+func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
+	g := NewWithT(t)
+	var writes atomic.Int32
+	r, nodes := withoutAgents(5, interceptor.Funcs{
+		Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+			writes.Add(1)
+			time.Sleep(100 * time.Millisecond) // The other workers reach their decision during this write.
+			return c.Patch(ctx, o, patch, options...)
+		},
+	})
+
+	var workers errgroup.Group
+	for _, node := range nodes {
+		workers.Go(func() error {
+			_, err := r.Reconcile(t.Context(), requestFor(node.Name))
+			return err
+		})
+	}
+	g.Expect(workers.Wait()).To(Succeed())
+	g.Expect(writes.Load()).To(BeEquivalentTo(1))
+}
+
+// maxClosed does not apply to rebooted Nodes, so the guard would otherwise taint the whole cluster over time.
+func TestReconcileTaintsNoRebootedNodeDuringAClusterOutage(t *testing.T) {
+	for outage, want := range map[time.Duration]bool{gate.OutageDelay - time.Second: true, gate.OutageDelay: false} {
+		g := NewWithT(t)
+		r, nodes := withoutAgents(5, interceptor.Funcs{})
+		g.Expect(r.Reconcile(t.Context(), requestFor(nodes[0].Name))).Error().NotTo(HaveOccurred())
+		r.Clock = clocktesting.NewFakeClock(Now.Add(outage))
+
+		rebooted := nodes[1]
+		rebooted.Status.NodeInfo.BootID = "b"
+		g.Expect(r.client.Status().Update(t.Context(), rebooted)).To(Succeed())
+		r.store.Observe(gate.Aether, rebooted, r.Clock.Now())
+		g.Expect(r.Reconcile(t.Context(), requestFor(rebooted.Name))).Error().NotTo(HaveOccurred())
+		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(rebooted), rebooted)).To(Succeed())
+		g.Expect(gate.Tainted(rebooted)).To(Equal(want), "after %s", outage)
+	}
 }
 
 func TestSyncHistoryFailsIfTheRequestTimesOut(t *testing.T) {
