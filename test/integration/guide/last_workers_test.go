@@ -49,7 +49,7 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 	})
 
 	// Cluster API checks the volumes of a Node only every 20 seconds.
-	It("removes the last Node without waiting for the budgets of CoreDNS and the CSI controller", expectations.Periodic, func() {
+	It("removes the last Node without waiting for the budgets of CoreDNS and the CSI controller, or evicting Calico's Deployments", expectations.Periodic, func() {
 		expectations.StartManager(env, environment.ManagerOptions{})
 		admin.Runs(applyDrainRule)
 		DeferCleanup(func() {
@@ -71,14 +71,19 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 		}
 		dns := runProtectedPod("coredns", node, map[string]string{"k8s-app": "kube-dns"})
 		csi := runProtectedPod("ebs-csi-controller", node, map[string]string{"app": "ebs-csi-controller"})
+		operator := createPod("tigera-operator", node, map[string]string{"name": "tigera-operator", "k8s-app": "tigera-operator"})
+		typha := createPod("calico-typha", node, map[string]string{"k8s-app": "calico-typha"})
 		database := expectations.Create(ctx, workload.Client, expectations.NewPod("database", node))
+		web := createPod("web", node, map[string]string{"app": "web", "k8s-app": "web"})
 		volume := attachVolume(node)
 
 		expectations.Create(ctx, env.Client, environment.Override(sp, v1alpha1.OverrideStopped, time.Now().Add(time.Hour)))
 		Eventually(expectations.Condition(ctx, env.Client, machine, clusterv1.MachineDeletingCondition)).Should(
 			Equal("True/" + clusterv1.MachineDeletingWaitingForVolumeDetachReason))
-		Expect(expectations.Gone(ctx, workload.Client, database)(Default)).To(BeTrue())
-		for _, pod := range []*corev1.Pod{dns, csi} {
+		for _, pod := range []*corev1.Pod{database, web} {
+			Expect(expectations.Gone(ctx, workload.Client, pod)(Default)).To(BeTrue(), pod.Name)
+		}
+		for _, pod := range []*corev1.Pod{dns, csi, operator, typha} {
 			Expect(expectations.Get(ctx, workload.Client, pod)(Default).DeletionTimestamp).To(BeNil(), pod.Name)
 		}
 
@@ -115,13 +120,19 @@ var _ = Describe("The guide for a Cluster without other workers", func() {
 	})
 })
 
-// runProtectedPod runs a Pod on a Node, with a PodDisruptionBudget that blocks its eviction.
-func runProtectedPod(name, node string, labels map[string]string) *corev1.Pod {
+// createPod creates a Pod in kube-system that is bound to a Node.
+func createPod(name, node string, labels map[string]string) *corev1.Pod {
 	GinkgoHelper()
 	pod := expectations.NewPod(name, node)
 	pod.Namespace = metav1.NamespaceSystem
 	pod.Labels = labels
-	expectations.Create(ctx, workload.Client, pod)
+	return expectations.Create(ctx, workload.Client, pod)
+}
+
+// runProtectedPod runs a Pod on a Node, with a PodDisruptionBudget that blocks its eviction.
+func runProtectedPod(name, node string, labels map[string]string) *corev1.Pod {
+	GinkgoHelper()
+	pod := createPod(name, node, labels)
 	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
 	Expect(workload.Client.Status().Update(ctx, pod)).To(Succeed())
 	budget := expectations.Create(ctx, workload.Client, &policyv1.PodDisruptionBudget{
