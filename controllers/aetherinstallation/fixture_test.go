@@ -53,6 +53,8 @@ type fixture struct {
 	servedKinds *meta.DefaultRESTMapper
 	// agentWrites counts how often the agent DaemonSet was applied.
 	agentWrites int64
+	// rejectsAgents makes live reject each apply of the agent DaemonSet.
+	rejectsAgents bool
 	// lastErr is the error of the last reconcile.
 	lastErr error
 }
@@ -110,6 +112,9 @@ func newFixtureWithKustomizeBase(t *testing.T) *fixture {
 // apply counts the writes to the agent DaemonSet, and increments its generation as an API server does.
 func (f *fixture) apply(ctx context.Context, c client.WithWatch, o runtime.ApplyConfiguration, options ...client.ApplyOption) error {
 	if applied, isObject := o.(client.Object); isObject && memberID(applied) == agentsID {
+		if f.rejectsAgents {
+			return apierrors.NewBadRequest("spec.selector is immutable")
+		}
 		f.agentWrites++
 		applied.SetGeneration(f.agentWrites)
 	}

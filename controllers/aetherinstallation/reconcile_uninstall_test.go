@@ -26,6 +26,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -130,6 +131,33 @@ func TestReconcileDoesNotUninstallAKustomizeBaseThatItNeverAdopted(t *testing.T)
 	f.Expect(f.isFinalized()).To(BeTrue())
 	f.Expect(f.agents().Spec).To(Equal(before))
 	f.Expect(gate.Tainted(f.node())).To(BeTrue())
+}
+
+// Without its ServiceAccount, the DaemonSet can create no agent Pod.
+func TestReconcileKeepsTheServiceAccountOfAnAgentThatStays(t *testing.T) {
+	for name, prepare := range map[string]func(*testing.T) *fixture{
+		"the adoption of a kustomize base has failed": func(t *testing.T) *fixture {
+			f := newFixtureWithKustomizeBase(t)
+			f.rejectsAgents = true
+			f.reconcile()
+			f.Expect(conditions.GetReason(f.installation(), v1alpha1.AppliedCondition)).To(Equal(v1alpha1.ApplyFailedReason))
+			return f
+		},
+		"another agent has replaced the DaemonSet": func(t *testing.T) *fixture {
+			f := newInstalledFixture(t)
+			f.Expect(f.live.Delete(f.ctx, f.agents())).To(Succeed())
+			f.Expect(f.live.Create(f.ctx, meshAgent(agent.Namespace, agent.Name))).To(Succeed())
+			return f
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := prepare(t)
+			f.uninstall()
+			f.Expect(f.isFinalized()).To(BeTrue())
+			account := client.ObjectKey{Namespace: agent.Namespace, Name: f.agents().Spec.Template.Spec.ServiceAccountName}
+			f.Expect(f.live.Get(f.ctx, account, &corev1.ServiceAccount{})).To(Succeed())
+		})
+	}
 }
 
 func TestReconcileUninstallsWithTheWorkingImageAfterAFailedUpdate(t *testing.T) {
