@@ -193,3 +193,25 @@ func TestReconcileDoesNotUninstallFromAClusterThatIsTakenOverMeanwhile(t *testin
 	g.Expect(i.Spec.AddonName).To(Equal("other"))
 	g.Expect(uninstalls(i)).To(BeFalse())
 }
+
+// The new owner would replace the agents with those of its own spec.
+func TestReconcileTakesNoClusterFromAnAddonThatCannotAct(t *testing.T) {
+	for name, row := range map[string]struct {
+		change func(*v1alpha1.AetherAddon)
+		owner  string
+	}{
+		"the owner has released it": {func(*v1alpha1.AetherAddon) {}, "addon"},
+		"the owner is paused":       {func(a *v1alpha1.AetherAddon) { a.Annotations = paused() }, "other"},
+		"its selector is invalid":   {func(a *v1alpha1.AetherAddon) { a.Spec.ClusterSelector.MatchLabels["not a key"] = "" }, "other"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, s := NewWithT(t), deselected()
+			s.addon.Spec.ClusterSelector.MatchLabels = nil
+			s.other = newAddon("other")
+			s.installation.Spec.AddonName = s.other.Name
+			row.change(s.other)
+			c := s.serve(g)
+			g.Expect(s.reconcile(t, newReconciler(c, c)).Spec.AddonName).To(Equal(row.owner))
+		})
+	}
+}
