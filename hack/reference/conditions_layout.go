@@ -223,7 +223,7 @@ var conditionSections = []section{{
 	block: "InstalledEvent",
 }, {
 	text: "## Machine\n\n" +
-		"If a ScheduledPool or the ClusterClass variable gives a pool taints, its Machines have the conditions\n" +
+		"If a pool has declared taints, or lists the pending taint in its field taints, its Machines have the conditions\n" +
 		"[NodeTainted](#nodetainted), [TaintOwnershipConflict](#taintownershipconflict) and [NodeHeld](#nodeheld).\n\n" +
 		"In a Cluster with a NodeGate or Aether, Machines have the condition [NodeGated](../api/nodegate.md#stop-a-rollout-at-a-gated-node), with these reasons.",
 	id:    "Reasons of NodeGated on a Machine",

@@ -24,8 +24,9 @@ const (
 	// ScheduleAtRiskCondition is True if the configuration of the pool can keep a schedule transition from
 	// having its effect. The message lists all such problems. Otherwise the condition is absent.
 	ScheduleAtRiskCondition = "ScheduleAtRisk"
-	// ScheduleVerdictCondition holds the verdict on a pool that has ClusterClass variables but no ScheduledPool. Its message
-	// starts with the severity, and it is False for a Problem. Without the schedule variable, it exists only while taints fail.
+	// ScheduleVerdictCondition holds the verdict on a pool that has ClusterClass variables or the pending taint, but no
+	// ScheduledPool. Its message starts with the severity, and it is False for a Problem. Without the schedule variable, it
+	// exists only while taints fail or a Node is held too long.
 	// While the feature gate ScheduledPools is off, that variable causes the Warning Disabled.
 	ScheduleVerdictCondition = "ScheduleVerdict"
 	// LastWindowFailedCondition holds the time and the cause of a failed window for a pool that has the schedule variable

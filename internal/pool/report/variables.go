@@ -67,6 +67,20 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 	return err
 }
 
+// findLongHold reports the first Machine whose Node has had the pending taint for too long. A pool with a schedule does
+// not need this, because such a Node counts as missing there.
+func findLongHold(ctx context.Context, c client.Reader, p pool.Pool) (health.Finding, error) {
+	machines, err := p.Machines(ctx, c)
+	for i := range machines {
+		m := &machines[i]
+		held := conditions.Get(m, v1alpha1.NodeHeldCondition)
+		if held != nil && held.Reason == v1alpha1.NodeHeldTooLongReason && m.DeletionTimestamp.IsZero() {
+			return health.Of(held.Reason, "Machine "+m.Name+": "+held.Message), nil
+		}
+	}
+	return health.Finding{}, err
+}
+
 // warnAboutIgnoredVariable returns a Warning if only the feature gate disables the schedule variable of a pool. Unlike
 // enabled: false, that is often a mistake, because an upgrade drops the gates unless the user sets them again.
 func warnAboutIgnoredVariable(e *schedules.Evaluator, cluster *clusterv1.Cluster, p pool.Pool) health.Finding {
@@ -84,7 +98,7 @@ type History struct {
 	cause cause
 }
 
-// VariableReport is the state of a pool that has ClusterClass variables instead of a ScheduledPool.
+// VariableReport is the state of a pool that has ClusterClass variables or the pending taint, but no ScheduledPool.
 type VariableReport struct {
 	// Finding is empty if there is nothing to report, or if a ScheduledPool reports it.
 	health.Finding
@@ -109,15 +123,19 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		return VariableReport{}, nil
 	case !hasVariable:
 		found := observed.taintFailure
+		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)
+		found.Raise(longHold)
 		found.Raise(observed.ignoredVariable)
-		return VariableReport{Finding: found}, nil
+		return VariableReport{Finding: found}, err
 	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
+		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)
 		fault.Raise(observed.taintFailure)
+		fault.Raise(longHold)
 		var kept History
 		if !observed.decision.IsSwitchedOff() {
 			kept.Last.LastFailedWindow = previous.Last.LastFailedWindow
 		}
-		return VariableReport{Finding: fault, History: kept}, nil
+		return VariableReport{Finding: fault, History: kept}, err
 	}
 
 	observed.previous = previous.Last

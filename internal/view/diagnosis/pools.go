@@ -153,7 +153,7 @@ func (e *examiner) readPoolVerdict(p pool.Pool, v *Verdict) {
 	v.Raise(published)
 }
 
-// checkUnscheduledPools reads the verdicts on the pools that have only the nodeTaints variable, or an ignored schedule variable.
+// checkUnscheduledPools reads the verdicts on the pools that have only taints, or an ignored schedule variable.
 func (e *examiner) checkUnscheduledPools() {
 	for _, p := range e.UnscheduledPools {
 		who := SubjectOf(p.Object, p.ClusterName())

@@ -43,7 +43,7 @@ func (p UnscheduledPool) Item() Item {
 }
 
 // addUnscheduledPool adds a pool that no schedule matches, unless it is being deleted. It also gets an item if the
-// manager reports that its taints fail, or that it ignores the schedule variable.
+// manager reports that its taints fail, that a Node is held too long, or that it ignores the schedule variable.
 func (b *builder) addUnscheduledPool(p pool.Pool) {
 	cluster := b.clusters[p.ClusterKey()]
 	losesCluster := cluster != nil && !cluster.DeletionTimestamp.IsZero()

@@ -46,13 +46,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const variablesControllerName = "poolverdicts"
 
-// Set the ScheduleVerdict and LastWindowFailed conditions of a pool that has ClusterClass variables instead of a ScheduledPool.
+// Set the ScheduleVerdict and LastWindowFailed conditions of a pool that has ClusterClass variables or the pending taint, but no ScheduledPool.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedeployments/status;machinepools/status,verbs=patch
 
 // variablesReconciler sets the ScheduleVerdict condition of the pools that no ScheduledPool reports on. A request names
@@ -81,37 +82,49 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
 	}
 
-	enqueueClusterOfMember := enqueueTopologyOfMember(r.Client)
+	ofMember := enqueueClusterOfMember(r.Client)
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(variablesControllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or[client.Object](index.ClusterLifecycle(), connectionChanged, predicate.GenerationChangedPredicate{}))).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(itself), builder.WithPredicates(bookings.Changed())).
-		Watches(&clusterv1.MachineDeployment{}, enqueueClusterOfMember).
-		Watches(&clusterv1.MachinePool{}, enqueueClusterOfMember).
-		Watches(&clusterv1.Machine{}, enqueueClusterOfMember)
+		Watches(&clusterv1.MachineDeployment{}, ofMember).
+		Watches(&clusterv1.MachinePool{}, ofMember).
+		Watches(&clusterv1.Machine{}, ofMember)
 	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, itself, options.MaxConcurrentReconciles)
 }
 
-// enqueueTopologyOfMember enqueues the Cluster of a pool or a Machine after batchDelay, unless it has no topology.
-func enqueueTopologyOfMember(c client.Reader) handler.EventHandler {
+// enqueueClusterOfMember enqueues the Cluster of a pool or a Machine after batchDelay, if the Cluster has a topology
+// or the member has the pending taint.
+func enqueueClusterOfMember(c client.Reader) handler.EventHandler {
 	return queue.EnqueueAfter(batchDelay, func(ctx context.Context, member client.Object) []reconcile.Request {
 		cluster := client.ObjectKey{Namespace: member.GetNamespace(), Name: member.GetLabels()[clusterv1.ClusterNameLabel]}
-		if cluster.Name == "" || !index.MayHaveTopology(ctx, c, cluster.Namespace, cluster.Name) {
+		if cluster.Name == "" {
+			return nil
+		}
+		if !hasPendingTaint(member) && !index.MayHaveTopology(ctx, c, cluster.Namespace, cluster.Name) {
 			return nil
 		}
 		return []reconcile.Request{{NamespacedName: cluster}}
 	})
 }
 
-// Reconcile updates the condition of each pool in the topology of one Cluster.
+// hasPendingTaint reports whether a pool or a Machine lists the pending taint in Cluster API's field taints.
+func hasPendingTaint(member client.Object) bool {
+	if machine, isMachine := member.(*clusterv1.Machine); isMachine {
+		return registration.IsInMachineTaints(machine.Spec.Taints)
+	}
+	return registration.IsInMachineTaints(pool.Of(member).MachineSpec().Taints)
+}
+
+// Reconcile updates the condition of each pool of one Cluster.
 func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	c := r.parent.Client
 	cluster, err := inputs.ReadCluster(ctx, c, req.Namespace, req.Name)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	if cluster == nil || !cluster.Spec.Topology.IsDefined() || !cluster.DeletionTimestamp.IsZero() {
+	if cluster == nil || !cluster.DeletionTimestamp.IsZero() {
 		r.histories.Delete(req.NamespacedName)
 		return ctrl.Result{}, nil
 	}
@@ -140,7 +153,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		}
 		current[p.String()] = last
 		var found report.VariableReport
-		if hasVariables(cluster, p) {
+		if hasVariables(cluster, p) || hasPendingTaint(p.Object) {
 			nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.parent.awaitsNodes}
 			reader.WhyUnschedulable = nodes.WhyUnschedulable
 			reader.ReadNode = r.readNode
@@ -192,7 +205,7 @@ func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cl
 // hasVariables reports whether the schedule or the nodeTaints variable is set for a pool, even to an invalid value.
 func hasVariables(cluster *clusterv1.Cluster, p pool.Pool) bool {
 	ref, inTopology := variables.PoolOf(p.Object)
-	if !inTopology {
+	if !inTopology || !cluster.Spec.Topology.IsDefined() {
 		return false
 	}
 	_, hasTaints, taintsErr := variables.NodeTaintsOf(cluster, ref)

@@ -22,6 +22,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/client-go/util/workqueue"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -80,6 +81,31 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	g.Expect(recorder.Events).To(BeEmpty())
 }
 
+var pendingTaint = []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
+
+func TestVariablesReconcilerReportsANodeThatIsHeldTooLongInAPoolWithOnlyThePendingTaint(t *testing.T) {
+	g := NewWithT(t)
+	cluster := &clusterv1.Cluster{ObjectMeta: inDefault("dev")}
+	md := &clusterv1.MachineDeployment{ObjectMeta: inDefault("plain"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: cluster.Name}}
+	md.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster.Name}
+	md.Spec.Template.Spec.Taints = pendingTaint
+	machine := &clusterv1.Machine{ObjectMeta: inDefault("plain-a")}
+	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
+	c := withRunningPool(g, cluster, md, machine)
+	r := &variablesReconciler{parent: restarted(c, true)}
+
+	verdictWith := func(heldReason string) string {
+		conditions.Set(machine, metav1.Condition{Type: v1alpha1.NodeHeldCondition, Status: metav1.ConditionTrue, Reason: heldReason, Message: "the cause"})
+		g.Expect(c.Update(t.Context(), machine)).To(Succeed())
+		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(cluster)})).Error().NotTo(HaveOccurred())
+		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(md), md)).To(Succeed())
+		return conditions.GetMessage(md, pool.ScheduleVerdictCondition)
+	}
+
+	g.Expect(verdictWith(v1alpha1.NodeHeldTooLongReason)).To(Equal("Problem: Machine plain-a: the cause"))
+	g.Expect(verdictWith(v1alpha1.WaitingForTaintsReason)).To(BeEmpty())
+}
+
 // delayedRequests records the calls of AddAfter.
 type delayedRequests struct {
 	workqueue.TypedRateLimitingInterface[ctrl.Request]
@@ -90,14 +116,24 @@ func (q *delayedRequests) AddAfter(request ctrl.Request, _ time.Duration) {
 	q.names = append(q.names, request.Name)
 }
 
-func TestEnqueueTopologyOfMemberSkipsAClusterWithoutATopology(t *testing.T) {
+func TestEnqueueClusterOfMemberNeedsATopologyOrThePendingTaint(t *testing.T) {
 	g := NewWithT(t)
 	c := withRunningPool(g, newCluster(), &clusterv1.Cluster{ObjectMeta: inDefault("plain")})
 	q := &delayedRequests{}
 	for _, cluster := range []string{"dev", "plain", "deleted"} {
 		machine := &clusterv1.Machine{ObjectMeta: inDefault("worker")}
 		machine.Labels = map[string]string{clusterv1.ClusterNameLabel: cluster}
-		enqueueTopologyOfMember(c).Create(t.Context(), event.CreateEvent{Object: machine}, q)
+		enqueueClusterOfMember(c).Create(t.Context(), event.CreateEvent{Object: machine}, q)
 	}
 	g.Expect(q.names).To(HaveExactElements("dev"))
+
+	machine := &clusterv1.Machine{Spec: clusterv1.MachineSpec{Taints: pendingTaint}}
+	md := &clusterv1.MachineDeployment{}
+	md.Spec.Template.Spec.Taints = pendingTaint
+	for _, member := range []client.Object{machine, md} {
+		member.SetNamespace(metav1.NamespaceDefault)
+		member.SetLabels(map[string]string{clusterv1.ClusterNameLabel: "plain"})
+		enqueueClusterOfMember(c).Create(t.Context(), event.CreateEvent{Object: member}, q)
+	}
+	g.Expect(q.names).To(HaveExactElements("dev", "plain", "plain"))
 }
