@@ -51,7 +51,7 @@ func TestNodeReportsHold(t *testing.T) {
 		"conflict": {Situation{ScheduledMachine: scheduled(), Node: node("True", "", pendingTaint, conflicting)},
 			And(held, HavePrefix("Conflict: Taint workload:NoSchedule"))},
 		"paused": {Situation{ScheduledMachine: scheduled(isPaused), Node: node("True", "", pendingTaint)},
-			And(held, ContainSubstring("keeps the holdUntilTainted taint, which blocks new Pods, while reconciliation is paused"))},
+			And(held, ContainSubstring("keeps the pending taint, which blocks new Pods, while reconciliation is paused"))},
 		"in a pool":  {Situation{Pool: &Pool{}, Node: node("False", "", pendingTaint)}, held},
 		"unreadable": {Situation{ScheduledMachine: scheduled(tooLong), NodeProblem: errors.New("forbidden")}, cause},
 		"released while paused": {Situation{ScheduledMachine: scheduled(tooLong, isPaused), Node: node("True", "")},

@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// Pool is a group of Machines that has a ScheduledPool, or for which the nodeTaints or schedule variable is set.
+// Pool is a group of Machines that has a ScheduledPool or the pending taint, or for which the nodeTaints or schedule variable is set.
 type Pool struct {
 	variables.Pool
 	// Taints is the value of the ClusterClass variable nodeTaints.

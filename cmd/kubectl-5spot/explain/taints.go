@@ -86,7 +86,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 	} {
 		for _, taint := range group.list {
 			if taint.Key == v1alpha1.PendingTaint {
-				continue // The holdUntilTainted taint gets its own message after this loop.
+				continue // The pending taint gets its own message after this loop.
 			}
 			text := taints.Format(taint) + " " + group.description
 			if slices.Contains(taints.Owners(node), taints.Owned{NodeTaint: taint, Owner: taints.ClusterAPI}) {

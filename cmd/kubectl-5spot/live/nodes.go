@@ -36,8 +36,8 @@ import (
 const maxConcurrentClusters = 10
 
 // Nodes returns the Machines that have a Node, together with that Node. It includes the Machines of
-// ScheduledMachines and ScheduledPools, and Machines to which the ClusterClass variable nodeTaints or schedule applies. An
-// empty namespace means all namespaces.
+// ScheduledMachines and ScheduledPools, Machines to which the ClusterClass variable nodeTaints or schedule applies, and
+// those of a MachineDeployment with the pending taint. An empty namespace means all namespaces.
 func (r Reader) Nodes(ctx context.Context, namespace string) ([]explain.Situation, error) {
 	return r.listMachines(ctx, namespace, func(s explain.Situation) bool { return s.NodeName() != "" })
 }
@@ -64,6 +64,9 @@ func (r Reader) readMachines(ctx context.Context, namespace string, include func
 	pooled, err := r.listPoolMachines(ctx, namespace)
 	if err == nil {
 		pooled, err = r.addScheduledPoolMachines(ctx, namespace, pooled)
+	}
+	if err == nil {
+		pooled, err = r.addMachinesWithPendingTaint(ctx, namespace, pooled)
 	}
 	if err != nil {
 		return nil, err

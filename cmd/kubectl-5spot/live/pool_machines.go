@@ -23,6 +23,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -31,8 +32,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
@@ -60,6 +63,31 @@ func (r Reader) addScheduledPoolMachines(ctx context.Context, namespace string, 
 			continue
 		}
 		situations = append(situations, s)
+	}
+	return situations, nil
+}
+
+// addMachinesWithPendingTaint adds the Machines to which a worker MachineDeployment has given the pending taint, unless
+// situations has them. The manager releases their Nodes, even if nothing else applies to the pool.
+func (r Reader) addMachinesWithPendingTaint(ctx context.Context, namespace string, situations []explain.Situation) ([]explain.Situation, error) {
+	machines := &clusterv1.MachineList{}
+	if err := r.management.List(ctx, machines, client.InNamespace(namespace), client.HasLabels{clusterv1.MachineDeploymentNameLabel}); err != nil {
+		return nil, wrapReadError("Machines", err)
+	}
+
+	known := sets.New[client.ObjectKey]()
+	for _, s := range situations {
+		known.Insert(client.ObjectKeyFromObject(s.Machine))
+	}
+
+	for i := range machines.Items {
+		m := &machines.Items[i]
+		isWorkerOfPool := !pool.MarksControlPlane(m.Labels) && !index.OfScheduledMachine(m)
+		if !isWorkerOfPool || !registration.IsInMachineTaints(m.Spec.Taints) || known.Has(client.ObjectKeyFromObject(m)) {
+			continue
+		}
+		name := cmp.Or(m.Labels[clusterv1.ClusterTopologyMachineDeploymentNameLabel], m.Labels[clusterv1.MachineDeploymentNameLabel])
+		situations = append(situations, explain.Situation{Machine: m, Pool: &explain.Pool{Pool: variables.Pool{Kind: variables.MachineDeployment, Name: name}}})
 	}
 	return situations, nil
 }

@@ -22,6 +22,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -39,4 +41,20 @@ func TestNodesWarnsOnceAboutAKindThatTheUserMayNotList(t *testing.T) {
 			g.Expect(warnings.String()).To(MatchRegexp(`^Warning: you may not list %ss, .*\n$`, kind))
 		})
 	}
+}
+
+func TestNodesIncludesAWorkerPoolThatHasOnlyThePendingTaint(t *testing.T) {
+	g := NewWithT(t)
+	newMachine := func(name, taintKey string) *clusterv1.Machine {
+		m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: name}}
+		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: name + "s"}
+		m.Spec = clusterv1.MachineSpec{ClusterName: "dev", Taints: []clusterv1.MachineTaint{{Key: taintKey}}}
+		m.Status.NodeRef.Name = name
+		return m
+	}
+	etcd := newMachine("etcd", v1alpha1.PendingTaint)
+	etcd.Labels["rke.cattle.io/etcd-role"] = "true"
+	c, _ := countingClient(g, []client.Object{newMachine("worker", v1alpha1.PendingTaint), newMachine("other", "gpu"), etcd})
+
+	g.Expect(Reader{management: c}.Nodes(t.Context(), "team")).To(ConsistOf(And(HaveField("Machine.Name", "worker"), HaveField("Pool.Name", "workers"))))
 }

@@ -48,8 +48,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "nodes [NAME... | -l SELECTOR]",
 		Short: "List the Nodes of ScheduledMachines and pools, with their taints grouped by owner",
-		Long: "List the Nodes of ScheduledMachines and ScheduledPools, and of pools whose Cluster topology sets the\n" +
-			"nodeTaints or schedule variable.\n\n" +
+		Long: "List the Nodes of ScheduledMachines and ScheduledPools, of pools whose Cluster topology sets the\n" +
+			"nodeTaints or schedule variable, and of pools that list the pending taint in their taints.\n\n" +
 			"Taints are grouped by owner: 5-Spot, an administrator, Cluster API, Aether or Kubernetes. A taint that conflicts\n" +
 			"with a declared taint is marked (conflict). Run `kubectl 5spot explain` for details. The taints of NodeGates\n" +
 			"are listed under ADMIN. READY is Gone if the Node was deleted before its Machine, and Unknown if it cannot be read.\n\n" +
@@ -117,7 +117,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		case *flags.LabelSelector != "":
 			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s with the labels %s.\n", scope, s.Selector)
 		case err == nil:
-			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with a schedule or the nodeTaints variable. "+
+			fmt.Fprintf(cmd.ErrOrStderr(), "No Nodes found%s for ScheduledMachines, or for pools with a schedule, the nodeTaints variable or the pending taint. "+
 				"Run `kubectl get scheduledmachines --all-namespaces` to see when the next Machine starts.\n", scope)
 		}
 		return err
