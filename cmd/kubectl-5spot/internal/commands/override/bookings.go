@@ -19,12 +19,15 @@ package override
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
@@ -56,6 +59,20 @@ func (t overrideTarget) bookedUntil(now time.Time) time.Time {
 		}
 	}
 	return end
+}
+
+// describeEarlierStart returns a clause about the first Booking that applies after a stop has ended, and before the
+// plan is on again. It returns "" if there is none. The plan of a ScheduledPool or SharedSchedule knows no Bookings.
+func (t overrideTarget) describeEarlierStart(plan *schedule.Plan, now, stoppedUntil time.Time) string {
+	offUntil := plan.At(now).Until
+	for _, b := range t.booked {
+		start := instants.Latest(b.Spec.From.Time, stoppedUntil)
+		isEarlier := offUntil.IsZero() || start.Before(offUntil)
+		if isEarlier && b.Spec.Until.After(start) {
+			return fmt.Sprintf(", but %s starts the Machines of Cluster %s on %s", schedule.DescribeBooking(b), b.Spec.ClusterName, plan.When(start))
+		}
+	}
+	return ""
 }
 
 // interruptedBookings returns a warning for each Booking that overlaps a stop.

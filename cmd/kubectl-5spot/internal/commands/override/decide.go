@@ -227,6 +227,8 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	change.summary = describeState(plan, now)
 	if isSwitchedOff(plan.At(now)) {
 		change.summary += ", and at least until " + plan.When(end)
+	} else if o.state == v1alpha1.OverrideStopped {
+		change.summary += target.describeEarlierStart(plan, now, end)
 	}
 	if before := target.PlanWith(target.Override).At(now); schedule.Overridden(before.Reason) {
 		change.summary += ". Previously " + strings.ToLower(before.Message[:1]) + before.Message[1:]

@@ -77,3 +77,15 @@ func TestResumeNamesWhatKeepsAPoolUpAndSuggestsNoStop(t *testing.T) {
 	plugintest.LogInToFleet(t, f)
 	g.Expect(plugin.Execute(t, "resume", "sp/workers", "--dry-run")).To(MatchRegexp(booked + ` and sp/other-team\n$`))
 }
+
+func TestStopNamesABookingThatStartsThePoolBeforeItsSchedule(t *testing.T) {
+	g := NewWithT(t)
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Schedule(f.Deployment(f.Cluster("dev").Name, "workers", 2), "workers", v1alpha1.Schedule{OnDemand: true}, 2)
+	f.Book("dev", "evening", -time.Hour, 4*time.Hour).Spec.By = "ben"
+	plugintest.LogInToFleet(t, f)
+
+	const restart = "but Booking evening by ben starts the Machines of Cluster dev"
+	g.Expect(plugin.Execute(t, "stop", "sp/workers", "--for", "1h", "--dry-run")).To(ContainSubstring(restart))
+	g.Expect(plugin.Execute(t, "stop", "sp/workers", "--for", "5h", "--dry-run")).NotTo(ContainSubstring(restart))
+}
