@@ -182,8 +182,8 @@ func TestReconcileRemovesNoTaintFromAFollowerWhileThoseOfItsPoolAreUnknown(t *te
 			f.pool.Annotations = nil
 			f.update(f.pool)
 			f.schedulePool("team")
-		}, "lacks the taint team=ci:NoSchedule of a ScheduledPool"},
-		"the pool has not stored a new taint yet": {func(f *follower) { f.schedulePool("team", "new") }, "lacks the taint new=ci:NoSchedule of a ScheduledPool"},
+		}, "lacks the taint team=ci:NoSchedule of ScheduledPool office"},
+		"the pool has not stored a new taint yet": {func(f *follower) { f.schedulePool("team", "new") }, "lacks the taint new=ci:NoSchedule of ScheduledPool office"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

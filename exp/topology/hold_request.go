@@ -91,7 +91,7 @@ func (r *Reconciler) awaitScheduledPool(in *decide.Input, p pool.Pool) {
 		return
 	}
 
-	in.HoldBecause = fmt.Sprintf("%s is new and declares no taints, so its Nodes wait %.0f minutes for a ScheduledPool", p, declarationWait.Minutes())
+	in.HoldBecause = fmt.Sprintf("%s is new and declares no taints, so its Nodes wait %.0f minutes for a ScheduledPool with nodeTaints", p, declarationWait.Minutes())
 	in.RecheckAfter = end.Sub(now)
 }
 

@@ -156,7 +156,7 @@ func TestReconcileReleasesANewNodeAfterTheScheduledPoolOfItsPoolWasDeleted(t *te
 }
 
 func TestReconcileKeepsANodeHeldWhileTaintsMayBeOnTheirWay(t *testing.T) {
-	const unstored = "MachineDeployment workers lacks the taint " + ciTaint + " of a ScheduledPool"
+	const unstored = "MachineDeployment workers lacks the taint " + ciTaint + " of ScheduledPool ci"
 	for name, row := range map[string]struct {
 		setup func(*heldMember)
 		cause string
@@ -227,7 +227,7 @@ func TestReconcileReleasesTheNodeOfANewPoolAfterFourMinutesWithoutAWarning(t *te
 	g.Expect(declarationWait).To(BeNumerically("<", report.HoldWarningAfter))
 
 	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint, pendingTaint))
-	g.Expect(m.heldMessage()).To(HaveSuffix("MachineDeployment workers is new and declares no taints, so its Nodes wait 4 minutes for a ScheduledPool"))
+	g.Expect(m.heldMessage()).To(HaveSuffix("MachineDeployment workers is new and declares no taints, so its Nodes wait 4 minutes for a ScheduledPool with nodeTaints"))
 	end := conditions.GetLastTransitionTime(m.machine, v1alpha1.NodeHeldCondition).Add(4 * time.Minute)
 
 	m.now.SetTime(end.Add(-time.Second))

@@ -20,6 +20,8 @@ package declared
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -136,7 +138,13 @@ func (t *Taints) readScheduledPools(s Sources) {
 
 // ExplainUnstored returns the reason why a Node stays held while t has unstored taints. It names the first of them.
 func ExplainUnstored(s Sources, t Taints) string {
-	return fmt.Sprintf("%s lacks the taint %s of a ScheduledPool. Check the status of that ScheduledPool", s.Pool, taints.Format(t.Unstored[0]))
+	var names []string
+	for _, sp := range s.Schedules {
+		if sp.DeletionTimestamp.IsZero() && slices.Contains(sp.Spec.NodeTaints, t.Unstored[0]) {
+			names = append(names, sp.Name)
+		}
+	}
+	return fmt.Sprintf("%s lacks the taint %s of ScheduledPool %s. Check the status of that ScheduledPool", s.Pool, taints.Format(t.Unstored[0]), strings.Join(names, " or "))
 }
 
 // Variable returns the variable nodeTaints of a pool, whether the Cluster's variables enable taint management for the
