@@ -124,6 +124,8 @@ type examiner struct {
 	pauses sets.Set[Subject]
 	// lasting holds the warnings that no other problem explains or hides.
 	lasting []Problem
+	// reportedByMachine holds the pools without a schedule whose verdict repeats the problem of one of their Machines.
+	reportedByMachine []Subject
 }
 
 // Diagnose judges the objects of a fleet, and the hosts of its ScheduledMachines and pools.
@@ -157,7 +159,7 @@ func Diagnose(f *Fleet, hosts []*Hosts) Result {
 // reportRemaining adds a problem for each verdict that needs attention and has none, such as a lost Node before its
 // deadline.
 func (e *examiner) reportRemaining(hosts []*Hosts) {
-	reported := sets.New[Subject]()
+	reported := sets.New(e.reportedByMachine...)
 	inSomeCluster := sets.New[Subject]()
 	for p := range e.Problems {
 		reported.Insert(p.Subject)

@@ -236,6 +236,31 @@ func TestDiagnoseReportsOneProblemForEachCause(t *testing.T) {
 	}
 }
 
+func TestDiagnoseReportsTheTaintProblemOfAMachineInsteadOfItsUnscheduledPool(t *testing.T) {
+	for conditionType, reason := range map[string]string{
+		v1alpha1.NodeHeldCondition:               v1alpha1.NodeHeldTooLongReason,
+		v1alpha1.TaintOwnershipConflictCondition: v1alpha1.TaintOwnershipConflictReason,
+	} {
+		t.Run(reason, func(t *testing.T) {
+			g := NewWithT(t)
+			md := &clusterv1.MachineDeployment{ObjectMeta: named("workers"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev"}}
+			conditions.Set(md, pool.VerdictCondition(health.Of(reason, "Machine worker: the cause")))
+			machine := clusterv1.Machine{ObjectMeta: named("worker"), Spec: clusterv1.MachineSpec{ClusterName: "dev"}}
+			machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
+			set(&machine, conditionType, metav1.ConditionTrue, reason)
+
+			problemsWith := func(machines ...clusterv1.Machine) []diagnosis.Problem {
+				cluster := func(client.ObjectKey) *clusterv1.Cluster { return &clusterv1.Cluster{ObjectMeta: named("dev")} }
+				objects := &diagnosis.Fleet{Now: noon, Cluster: cluster, UnscheduledPools: []pool.Pool{pool.Of(md)}, Machines: machines}
+				return diagnosis.Diagnose(objects, nil).Problems.UnsortedList()
+			}
+
+			g.Expect(problemsWith(machine)).To(ConsistOf(HaveField("Kind", "Machine")))
+			g.Expect(problemsWith()).To(ConsistOf(HaveField("Kind", "MachineDeployment")))
+		})
+	}
+}
+
 func TestDiagnoseReportsAFailedWindowBesideAnyOtherProblem(t *testing.T) {
 	for name, row := range map[string]struct {
 		change func(*fleet)

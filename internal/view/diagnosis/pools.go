@@ -337,7 +337,20 @@ func (e *examiner) checkMachines(all []*Hosts) {
 		for _, p := range taintProblems(SubjectOf(m, m.Spec.ClusterName), m) {
 			if p.Alert != taintConflict || !slices.ContainsFunc(reported, owns) {
 				e.Problems.Insert(p)
+				e.explainUnscheduledPoolOf(m)
 			}
 		}
 	})
+}
+
+// explainUnscheduledPoolOf keeps a pool from raising a second alert for the conflict or the hold of its Machine.
+func (e *examiner) explainUnscheduledPoolOf(m *clusterv1.Machine) {
+	for _, p := range e.UnscheduledPools {
+		key, value := p.MemberLabel()
+		reason := conditions.GetReason(p, pool.ScheduleVerdictCondition)
+		repeatsMachine := reason == v1alpha1.NodeHeldTooLongReason || reason == v1alpha1.TaintOwnershipConflictReason
+		if repeatsMachine && p.GetNamespace() == m.Namespace && m.Labels[key] == value {
+			e.reportedByMachine = append(e.reportedByMachine, SubjectOf(p.Object, p.ClusterName()))
+		}
+	}
 }
