@@ -122,7 +122,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 
 	if taints.IsHeld(node) {
 		result = append(result, Taint{Text: fmt.Sprintf(
-			"The Node is held: %s keeps new Pods off it until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
+			"The Node is held: %s keeps new Pods off it, at least until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
 	}
 	return result
 }
