@@ -57,6 +57,9 @@ func TestReconcileAppliesOnlyASafeUpdate(t *testing.T) {
 		"the rollout of this release has not reached the Cluster": {func(f *fixture) {
 			f.edit(func(i *v1alpha1.AetherInstallation) { i.Spec.Release = "earlier" })
 		}, v1alpha1.WaitingForRolloutReason},
+		"the cluster has another agent": {func(f *fixture) {
+			f.Expect(f.live.Create(f.ctx, meshAgent("mesh", "agent"))).To(Succeed())
+		}, v1alpha1.OwnedByOthersReason},
 		"an object is being deleted": {func(f *fixture) {
 			account := &corev1.ServiceAccount{}
 			f.Expect(f.live.Get(f.ctx, client.ObjectKey{Namespace: agent.Namespace, Name: agent.Name}, account)).To(Succeed())

@@ -99,3 +99,32 @@ func TestReportWorkloadsHoldsTheRolloutUntilEnoughNewAgentsAreReady(t *testing.T
 		})
 	}
 }
+
+// An agent can be Ready and still reject every Pod. The rollout would then take it to all Clusters.
+func TestReportWorkloadsHoldsTheRolloutUntilTheCanaryAndTheGuardHaveStarted(t *testing.T) {
+	for name, row := range map[string]struct {
+		// verified is the last version of the agents whose canary has started.
+		verified    string
+		readyGuards int32
+		done        bool
+	}{
+		"both have started":          {verified: "new", readyGuards: 1, done: true},
+		"the canary has not started": {verified: "old", readyGuards: 1},
+		"the guard is not Ready":     {verified: "new"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			ds := &appsv1.DaemonSet{
+				ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.SourceHashAnnotation: "new"}},
+				Status:     appsv1.DaemonSetStatus{DesiredNumberScheduled: 1, UpdatedNumberScheduled: 1, NumberAvailable: 1},
+			}
+			guard := &appsv1.Deployment{Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: row.readyGuards}}
+			guard.Spec.Template.Annotations = map[string]string{agentsAnnotation: row.verified}
+			inv := &inventory{members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: cachedObject{Object: guard}}}
+
+			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState(), currentRelease: true}
+			r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{live: fake.NewClientBuilder().Build()}}}
+			r.reportWorkloads(t.Context(), s, inv)
+			NewWithT(t).Expect(s.rolloutDone).To(Equal(row.done))
+		})
+	}
+}
