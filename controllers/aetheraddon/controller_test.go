@@ -19,12 +19,14 @@ package aetheraddon
 import (
 	"context"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	clusterctlv1 "sigs.k8s.io/cluster-api/cmd/clusterctl/api/v1alpha3"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -117,6 +119,19 @@ func TestReconcileUninstallsOnlyFromAClusterThatNoAddonKeeps(t *testing.T) {
 		"the AetherAddon is deleted":       {func(s *stored, _ *Reconciler) { s.addon.DeletionTimestamp = justNow }, true},
 		"the AetherInstallation is paused": {func(s *stored, _ *Reconciler) { s.installation.Annotations = paused() }, false},
 		"the Cluster is not connected":     {func(s *stored, _ *Reconciler) { s.cluster.Status.Conditions = nil }, false},
+		"the Cluster is paused":            {func(s *stored, _ *Reconciler) { s.cluster.Spec.Paused = new(true) }, false},
+		"the AetherAddon is paused":        {func(s *stored, _ *Reconciler) { s.addon.Annotations = paused() }, false},
+		"the selector is invalid": {func(s *stored, _ *Reconciler) {
+			s.addon.Spec.ClusterSelector.MatchLabels["not a key"] = ""
+		}, false},
+		"the deleted AetherAddon waits for a successor": {func(s *stored, r *Reconciler) {
+			r.HandoverTime = time.Hour
+			s.addon.DeletionTimestamp = justNow
+		}, false},
+		"clusterctl move has deleted the AetherAddon": {func(s *stored, _ *Reconciler) {
+			s.addon.Annotations = map[string]string{clusterctlv1.DeleteForMoveAnnotation: ""}
+			s.addon.DeletionTimestamp = justNow
+		}, false},
 		"the deleted AetherAddon belongs to another manager": {func(s *stored, r *Reconciler) {
 			r.WatchFilterValue = "ours"
 			s.addon.DeletionTimestamp = justNow
@@ -213,5 +228,20 @@ func TestReconcileTakesNoClusterFromAnAddonThatCannotAct(t *testing.T) {
 			c := s.serve(g)
 			g.Expect(s.reconcile(t, newReconciler(c, c)).Spec.AddonName).To(Equal(row.owner))
 		})
+	}
+}
+
+// An AetherInstallation with an invalid patch can neither restore its agents nor uninstall them.
+func TestReconcilePassesOnlyValidPatchesToACluster(t *testing.T) {
+	for patch, isPassed := range map[string]bool{
+		`[{"op": "replace", "path": "/spec/minReadySeconds", "value": 10}]`: true,
+		`[{"op": "remove", "path": "/spec/nothing"}]`:                       false,
+	} {
+		g, s := NewWithT(t), deselected()
+		s.cluster.Labels = selected()
+		s.addon.Spec.Patches = []v1alpha1.Patch{{Patch: patch, Target: &v1alpha1.PatchTarget{Kind: "DaemonSet"}}}
+		c := s.serve(g)
+		i := s.reconcile(t, newReconciler(c, c))
+		g.Expect(len(i.Spec.Patches) > 0).To(Equal(isPassed), patch)
 	}
 }
