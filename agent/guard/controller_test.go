@@ -126,6 +126,24 @@ func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
 	g.Expect(s.Startup.NeedsTaint(Now)).To(BeTrue())
 }
 
+// No agent runs on such a Node, so nothing else would remove the taint.
+func TestReconcileRemovesItsTaintFromANodeThatTheDaemonSetExcludes(t *testing.T) {
+	g := NewWithT(t)
+	ds := NewDaemonSet(SelectingPool("other"))
+	ds.Namespace = agent.Namespace
+	node := NewNode(gate.Aether.AddTaint(Ago(time.Hour)))
+	c := holding(node, ds)
+	r, _ := leading(c, c)
+	r.store.Observe(gate.Aether, node, Now)
+
+	result, err := r.Reconcile(t.Context(), requestFor(node.Name))
+	g.Expect(err).NotTo(HaveOccurred())
+	r.Clock = clocktesting.NewFakeClock(Now.Add(result.RequeueAfter))
+	g.Expect(r.Reconcile(t.Context(), requestFor(node.Name))).Error().NotTo(HaveOccurred())
+	g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+	g.Expect(gate.Tainted(node)).To(BeFalse())
+}
+
 // withoutAgents returns a guard that is the leader, and the Nodes of its cluster. Their grace period has ended.
 func withoutAgents(count int, funcs interceptor.Funcs) (*Reconciler, []*corev1.Node) {
 	var nodes []*corev1.Node
