@@ -39,6 +39,8 @@ func (cp *ControlPlane) startClients(ctx context.Context) error {
 	args := []string{
 		"--root-ca-file=" + cp.work.Path(caCertFile),
 		"--service-account-private-key-file=" + cp.work.Path(serviceAccountKeyFile),
+		// kube-controller-manager creates this directory. The default is under /usr/libexec, where it would stay.
+		"--flex-volume-plugin-dir=" + cp.work.Path("volume-plugins"),
 		// The default of 20 requests per second would slow down the tests.
 		"--kube-api-qps=1000",
 		"--kube-api-burst=2000",
