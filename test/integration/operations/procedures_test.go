@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
+	hostcontrolplanev1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/controlplane/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -64,9 +65,24 @@ func orphan(machine *clusterv1.Machine, owner *v1alpha1.ScheduledMachine) {
 	}
 }
 
+// waitUntilShimsAreGone waits until only their Cluster owns the infrastructure clusters and control planes. For a topology,
+// Cluster API also makes a Secret their owner, and then deletes it. The garbage collector removes that reference only after
+// it has discovered the new CRDs. Until then, clusterctl would leave these objects behind.
+func waitUntilShimsAreGone() {
+	GinkgoHelper()
+	onlyCluster := HaveEach(HaveField("OwnerReferences", ConsistOf(HaveField("Kind", clusterv1.ClusterKind))))
+	for _, list := range []client.ObjectList{&infrav1.HostClusterList{}, &hostcontrolplanev1.HostControlPlaneList{}} {
+		Eventually(func(g Gomega) {
+			g.Expect(env.Client.List(ctx, list)).To(Succeed())
+			g.Expect(list).To(HaveField("Items", onlyCluster))
+		}).Should(Succeed())
+	}
+}
+
 // moveTo moves all objects to another management cluster, which the spec uses from then on.
 func moveTo(target *environment.Environment) {
 	GinkgoHelper()
+	waitUntilShimsAreGone()
 	sourceManager := manager
 	onSource := run
 	onTarget := expectations.Shell(ctx, target.Management, dir)
