@@ -17,6 +17,7 @@ limitations under the License.
 package topology
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -26,8 +27,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clocktesting "k8s.io/utils/clock/testing"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -296,6 +299,41 @@ func TestReconcileReleasesANodeThatGetsThePendingTaintJustAfterThePoolHasLostIt(
 
 	m.setNode(v1alpha1.PendingTaint, corev1.ConditionTrue)
 	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint))
+	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
+}
+
+// laggingCache is a ClusterCache whose cache has not received any Node yet.
+type laggingCache struct{ clustercache.ClusterCache }
+
+func (laggingCache) GetClient(context.Context, client.ObjectKey) (client.Client, error) {
+	return fake.NewClientBuilder().Build(), nil
+}
+
+func TestReconcileReleasesANodeThatReachesTheCacheAfterThePoolHasLostThePendingTaint(t *testing.T) {
+	g := NewWithT(t)
+	m := newHeldMember(t, oldPool)
+	current := m.Nodes.Clusters.ClusterCache
+	m.Nodes.Clusters.ClusterCache = laggingCache{current}
+	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint, pendingTaint))
+
+	m.removePendingTaintFromSpec()
+	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint, pendingTaint))
+
+	m.Nodes.Clusters.ClusterCache = current
+	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint))
+	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
+}
+
+func TestReconcileRemovesTheConditionsOfAnUnmanagedMachineWhoseNodeWasDeleted(t *testing.T) {
+	g := NewWithT(t)
+	m := newHeldMember(t, oldPool)
+	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint))
+
+	m.removePendingTaintFromSpec()
+	g.Expect(m.workload.DeleteAllOf(t.Context(), &corev1.Node{})).To(Succeed())
+	key := client.ObjectKeyFromObject(m.machine)
+	g.Expect(m.Reconcile(t.Context(), reconcile.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+	g.Expect(m.Client.Get(t.Context(), key, m.machine)).To(Succeed())
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
 }
 
