@@ -39,7 +39,7 @@ func ShouldAnswer(cluster *clusterv1.Cluster) bool {
 // AwaitsControlPlane reports whether a Cluster, which may be nil, has a control plane object that is not initialized, or
 // will get one from its topology. Until then, its API server need not answer, and workers get no bootstrap data.
 func AwaitsControlPlane(cluster *clusterv1.Cluster) bool {
-	return cluster != nil && hasControlPlaneObject(cluster) && !isInitialized(cluster)
+	return cluster != nil && HasControlPlaneObject(cluster) && !isInitialized(cluster)
 }
 
 // DescribeControlPlaneWait returns the cause and the remedy for a Cluster that awaits its control plane. Like

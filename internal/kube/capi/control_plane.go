@@ -33,14 +33,14 @@ func HasNoControlPlaneMachines(cluster *clusterv1.Cluster) bool {
 // HasNoControlPlane reports whether a Cluster, which may be nil, has neither a control plane object nor control plane
 // Machines. Cluster API does not watch, check, drain or delete the Nodes of such a Cluster.
 func HasNoControlPlane(cluster *clusterv1.Cluster) bool {
-	if cluster == nil || hasControlPlaneObject(cluster) {
+	if cluster == nil || HasControlPlaneObject(cluster) {
 		return false
 	}
 	return HasNoControlPlaneMachines(cluster) && !conditions.IsTrue(cluster, clusterv1.ClusterControlPlaneInitializedCondition)
 }
 
-// hasControlPlaneObject also counts a topology, whose control plane Cluster API may not have created yet.
-func hasControlPlaneObject(cluster *clusterv1.Cluster) bool {
+// HasControlPlaneObject reports whether a Cluster references a control plane, or will get one from its topology.
+func HasControlPlaneObject(cluster *clusterv1.Cluster) bool {
 	return cluster.Spec.ControlPlaneRef.IsDefined() || cluster.Spec.Topology.IsDefined()
 }
 

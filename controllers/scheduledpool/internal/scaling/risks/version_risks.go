@@ -85,8 +85,7 @@ func versionSkewRisk(ctx context.Context, o *decide.Observed, l *Lookups) string
 
 // hasVersionChecks reports whether Cluster API compares the version of the pool with a control plane.
 func hasVersionChecks(o *decide.Observed) bool {
-	hasControlPlane := o.Cluster.Spec.ControlPlaneRef.IsDefined() || o.Cluster.Spec.Topology.IsDefined()
-	return hasControlPlane && !o.Pool.IsMachinePool() && o.Pool.MachineSpec().Version != ""
+	return capi.HasControlPlaneObject(o.Cluster) && !o.Pool.IsMachinePool() && o.Pool.MachineSpec().Version != ""
 }
 
 func needsControlPlaneLookup(o *decide.Observed) bool {
