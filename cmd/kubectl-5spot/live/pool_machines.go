@@ -131,9 +131,8 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 				described.TaintedBy = append(described.TaintedBy, sp.Name)
 			}
 		}
-		label, name := p.MemberLabel()
 		for i := range machines.Items {
-			if m := &machines.Items[i]; m.Namespace == p.GetNamespace() && m.Labels[label] == name {
+			if m := &machines.Items[i]; pool.HasMember(p, m) {
 				situations = append(situations, explain.Situation{Machine: m, Pool: described})
 			}
 		}

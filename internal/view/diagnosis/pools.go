@@ -330,10 +330,7 @@ func (e *examiner) checkMachines(all []*Hosts) {
 
 	reported := slices.DeleteFunc(slices.Clone(all), func(h *Hosts) bool { return !slices.ContainsFunc(h.Schedules, inConflict) })
 	each(e.Machines, func(m *clusterv1.Machine) {
-		owns := func(h *Hosts) bool {
-			key, value := h.Object.(pool.Pool).MemberLabel()
-			return h.Namespace == m.Namespace && m.Labels[key] == value
-		}
+		owns := func(h *Hosts) bool { return pool.HasMember(h.Object.(pool.Pool), m) }
 		for _, p := range taintProblems(SubjectOf(m, m.Spec.ClusterName), m) {
 			if p.Alert != taintConflict || !slices.ContainsFunc(reported, owns) {
 				e.Problems.Insert(p)
@@ -346,10 +343,9 @@ func (e *examiner) checkMachines(all []*Hosts) {
 // explainUnscheduledPoolOf keeps a pool from raising a second alert for the conflict or the hold of its Machine.
 func (e *examiner) explainUnscheduledPoolOf(m *clusterv1.Machine) {
 	for _, p := range e.UnscheduledPools {
-		key, value := p.MemberLabel()
 		reason := conditions.GetReason(p, pool.ScheduleVerdictCondition)
 		repeatsMachine := reason == v1alpha1.NodeHeldTooLongReason || reason == v1alpha1.TaintOwnershipConflictReason
-		if repeatsMachine && p.GetNamespace() == m.Namespace && m.Labels[key] == value {
+		if repeatsMachine && pool.HasMember(p, m) {
 			e.reportedByMachine = append(e.reportedByMachine, SubjectOf(p.Object, p.ClusterName()))
 		}
 	}
