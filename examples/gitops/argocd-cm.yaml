@@ -2,6 +2,7 @@
 #
 # With this check, put these objects in the last sync wave of an Application without PostSync hooks. Otherwise, one
 # paused schedule, cordoned Node or failed host blocks the sync, and can block all later commits.
+# If a ScheduledPool has nodeTaints, its pool belongs in that wave too.
 # See docs/how-to/git-to-production.md#order-the-sync-waves.
 #
 # This file is a patch for Argo CD's own ConfigMap. Do not apply it, because that can remove your other settings:

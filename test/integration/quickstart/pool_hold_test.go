@@ -25,6 +25,7 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -42,7 +43,7 @@ func addDocumentedLine(md *clusterv1.MachineDeployment) {
 	GinkgoHelper()
 	page, err := os.ReadFile("../../../docs/api/node-taints.md")
 	Expect(err).NotTo(HaveOccurred())
-	lines := regexp.MustCompile(`(?m)^taints: .*OnInitialization.*$`).FindAll(page, -1)
+	lines := regexp.MustCompile(`(?m)^taints: .*\n.*OnInitialization.*$`).FindAll(page, -1)
 	Expect(lines).To(HaveLen(1))
 	Expect(yaml.UnmarshalStrict(lines[0], &md.Spec.Template.Spec)).To(Succeed())
 }
@@ -74,6 +75,30 @@ func nodesOfPool(name string) func(Gomega) [][]string {
 			taints = append(taints, expectations.TaintsOf(&nodes.Items[i]))
 		}
 		return taints
+	}
+}
+
+// deployToPool creates a Deployment of one Pod on a pool. It returns a function that lists the Node of each Pod.
+func deployToPool(name string) func(Gomega) []string {
+	GinkgoHelper()
+	labels := map[string]string{"app": name}
+	template := corev1.PodTemplateSpec{ObjectMeta: metav1.ObjectMeta{Labels: labels}, Spec: expectations.NewPod(name, "").Spec}
+	template.Spec.NodeSelector = map[string]string{poolLabel: name}
+	Expect(workload.Client.Create(ctx, &appsv1.Deployment{
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name, Labels: labels},
+		Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: template},
+	})).To(Succeed())
+	DeferCleanup(func() { // The workload cluster has no garbage collector.
+		admin.Runs("for kind in deployments replicasets pods; do kubectl --kubeconfig $WORKLOAD delete $kind -l app=" + name + "; done")
+	})
+
+	return func(g Gomega) (nodes []string) {
+		pods := &corev1.PodList{}
+		g.Expect(workload.Client.List(ctx, pods, client.MatchingLabels(labels))).To(Succeed())
+		for _, pod := range pods.Items {
+			nodes = append(nodes, pod.Spec.NodeName)
+		}
+		return nodes
 	}
 }
 
@@ -117,6 +142,47 @@ var _ = Describe("The line from the manual in the taints of a pool", func() {
 		Eventually(boundPods).Should(ContainElement("tolerant"))
 		Consistently(boundPods).Should(ConsistOf("tolerant"))
 		Expect(expectations.Events(ctx, env.Client, md, v1alpha1.PendingTaintMissingReason)(Default)).To(BeEmpty())
+	})
+
+	It("keeps waiting Pods off the first Nodes of a pool that is applied together with its ScheduledPool", func() {
+		const name, size = "together", 4
+		selector := map[string]string{poolLabel: name}
+		createPendingPod("tolerant", selector, hostTaint)
+		for i := range size {
+			createPendingPod(fmt.Sprintf("intolerant-%d", i), selector)
+		}
+
+		// Only the templates exist at first. The pool precedes its ScheduledPool, which is the less favorable order.
+		template := addKubeadmPool(name)
+		expectations.Delete(ctx, env.Client, template)
+		md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: template.Namespace, Name: name}, Spec: template.Spec}
+		md.Spec.Replicas = new(int32(size))
+		addDocumentedLine(md)
+		Eventually(func() error { return env.Client.Create(ctx, md) }).Should(Succeed())
+		expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, name, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.Inside.Replicas = new(int32(size))
+			sp.Spec.NodeTaints = environment.ParseTaints(declared)
+		}))
+
+		Eventually(nodesOfPool(name)).Should(And(HaveLen(size), HaveEach(ConsistOf(declared))))
+		Eventually(boundPods).Should(ContainElement("tolerant"))
+		Consistently(boundPods).Should(ConsistOf("tolerant"))
+	})
+
+	It("lets the Pod of a Deployment move to the new Node in a rollout of a new pool without declared taints", func() {
+		const name = "rolled"
+		md := addKubeadmPool(name)
+		expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(1)) })
+		nodesOfPods := deployToPool(name)
+		Eventually(nodesOfPods).Should(ConsistOf(HavePrefix(name)))
+		oldNode := nodesOfPods(Default)[0]
+
+		expectations.Edit(ctx, env.Client, md, addDocumentedLine, func(md *clusterv1.MachineDeployment) { md.Spec.Template.Spec.FailureDomain = "other" })
+		Eventually(expectations.Gone(ctx, workload.Client, expectations.NewNode(oldNode))).Should(BeTrue())
+
+		// The old Node is gone, so the Deployment is down for as long as the new Node is held.
+		Eventually(nodesOfPods).Should(ConsistOf(And(HavePrefix(name), Not(Equal(oldNode)))))
+		Expect(machineNamed(nodesOfPods(Default)[0])(Default).Spec.Taints).To(ConsistOf(HaveField("Key", v1alpha1.PendingTaint)))
 	})
 
 	// No ScheduledPool covers this pool, so only the controller of the ScheduledMachines can release these Nodes.
