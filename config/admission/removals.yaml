@@ -13,6 +13,9 @@ spec:
       operations: ["UPDATE", "DELETE"]
       resources: ["scheduledmachines", "scheduledpools", "sharedschedules"]
   matchConditions:
+  # clusterctl move annotates a SharedSchedule that it has copied, and deletes it while its status still counts users.
+  - name: not-moved
+    expression: "!oldObject.metadata.?annotations[?'clusterctl.cluster.x-k8s.io/delete-for-move'].hasValue()"
   - name: spec-changes-or-shared-schedule-is-deleted
     expression: >-
       request.operation == 'DELETE' ? request.resource.resource == 'sharedschedules' : object.spec != oldObject.spec

@@ -20,6 +20,7 @@ package operations_test
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -46,6 +47,9 @@ const (
 )
 
 const gatePolicy = "caap5spot-system-nodegate-authorization"
+
+// policyWarning is a part of each warning from an admission policy.
+const policyWarning = "ValidatingAdmissionPolicy"
 
 func matchConditions(policyName string) []admissionregistrationv1.MatchCondition {
 	GinkgoHelper()
@@ -94,7 +98,8 @@ func moveTo(target *environment.Environment) {
 	restartManager()
 	run(`cp "$KUBECONFIG" target.kubeconfig`)
 	run = onSource
-	follow(scripts(backupPage, "Move to another management cluster")...)
+	follow("{", strings.Join(scripts(backupPage, "Move to another management cluster"), "\n"), "} 2>&1 | tee move.txt")
+	Expect(outputOf("cat move.txt")).To(And(ContainSubstring("Deleting objects from the source cluster"), Not(ContainSubstring(policyWarning))))
 	Expect(sourceManager.Stop()).To(Succeed())
 	run = onTarget
 }
@@ -176,7 +181,12 @@ var _ = Describe("A fleet that the latest release created", Ordered, func() {
 		Expect(expectations.Get(ctx, env.Client, pausedCluster)(Default).Spec.Paused).To(HaveValue(BeTrue()))
 	})
 
-	It("is unchanged by a move", func() {
+	It("gets a warning if kubectl replace would remove the size of a pool", func() {
+		Expect(outputOf("kubectl get machinedeployment " + f.hibernated.Name + " -o json | jq 'del(.metadata.annotations, .metadata.resourceVersion)' | " +
+			"kubectl replace --dry-run=server -f - 2>&1")).To(And(ContainSubstring(policyWarning), ContainSubstring("use kubectl apply instead of kubectl replace")))
+	})
+
+	It("is unchanged by a move, which prints no warning", func() {
 		Expect(f.early.Status.LastStarts).To(HaveLen(1))
 		source := env
 		moveTo(target)
