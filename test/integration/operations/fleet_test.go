@@ -28,10 +28,8 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -190,17 +188,7 @@ func machineNamed(name string) *clusterv1.Machine {
 // protect runs a Pod on a Node, with a PodDisruptionBudget that blocks the drain.
 func protect(node string) {
 	GinkgoHelper()
-	pod := expectations.NewPod(node, node)
-	pod.Labels = map[string]string{"node": node}
-	create(workload.Client, pod)
-	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
-	Expect(workload.Client.Status().Update(ctx, pod)).To(Succeed())
-	budget := create(workload.Client, &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: node},
-		Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: pod.Labels}},
-	})
-	budget.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: budget.Generation, CurrentHealthy: 1, DesiredHealthy: 1, ExpectedPods: 1}
-	Expect(workload.Client.Status().Update(ctx, budget)).To(Succeed())
+	expectations.BlockDrain(ctx, workload.Client, expectations.NewPod(node, node))
 }
 
 func waitForBlockedDrain(machine string) {

@@ -24,9 +24,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -121,18 +118,4 @@ func podOn(node string) *corev1.Pod {
 	pod := expectations.NewPod(node, node)
 	pod.Labels, pod.Spec.TerminationGracePeriodSeconds = map[string]string{"node": node}, ptr.To[int64](0)
 	return pod
-}
-
-// blockDrain runs a Pod on a Node, with a PodDisruptionBudget that never allows its eviction.
-func blockDrain(node string) {
-	GinkgoHelper()
-	pod := expectations.Create(ctx, workload.Client, podOn(node))
-	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
-	Expect(workload.Client.Status().Update(ctx, pod)).To(Succeed())
-	budget := expectations.Create(ctx, workload.Client, &policyv1.PodDisruptionBudget{
-		ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: node},
-		Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: ptr.To(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: pod.Labels}},
-	})
-	budget.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: budget.Generation, CurrentHealthy: 1, DesiredHealthy: 1, ExpectedPods: 1}
-	Expect(workload.Client.Status().Update(ctx, budget)).To(Succeed())
 }

@@ -39,7 +39,7 @@ var _ = Describe("The schedule variable", expectations.Periodic, func() {
 		md := addPool("budget", scheduled(opening, closing, 1, 0))
 		Eventually(expectations.Events(ctx, env.Client, md, pool.NoDrainTimeoutReason)).Should(HaveLen(1))
 		node := waitForNodes(md, 1)[0]
-		blockDrain(node)
+		expectations.BlockDrain(ctx, workload.Client, podOn(node))
 
 		now.Jump(closing)
 		becomes(md, blocked)

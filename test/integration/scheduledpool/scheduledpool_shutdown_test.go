@@ -195,7 +195,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		md := addDeployment("drain-timeout", 1)
 		sp := addSchedule(md.Name, opening, closing, sizes(exactly(1), exactly(0)), func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })
 		node := waitForNodes(md, 1)[0]
-		blockDrain(node)
+		expectations.BlockDrain(ctx, workload.Client, podOn(node))
 
 		now.Jump(closing)
 		waitForNodes(md, 0)

@@ -20,8 +20,13 @@ import (
 	"context"
 	"time"
 
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/apimachinery/pkg/util/rand"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/ptr"
@@ -40,6 +45,38 @@ func NewPod(name, node string) *corev1.Pod {
 			SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 		}}}},
 	}
+}
+
+// RunPod creates a Pod that lasts until the spec ends, and reports it as Running and Ready.
+func RunPod(ctx context.Context, c client.Client, pod *corev1.Pod) *corev1.Pod {
+	GinkgoHelper()
+	Create(ctx, c, pod)
+	pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}
+	Expect(c.Status().Update(ctx, pod)).To(Succeed())
+	return pod
+}
+
+// BlockDrain runs Pods under one PodDisruptionBudget that allows no eviction. The budget has the name of the first Pod.
+// It is for clusters without kube-controller-manager, which would overwrite the budget's status.
+func BlockDrain(ctx context.Context, c client.Client, pods ...*corev1.Pod) {
+	GinkgoHelper()
+	const label = "budget"
+	id := rand.String(10) // The name of a Pod can be too long for a label.
+	for _, pod := range pods {
+		metav1.SetMetaDataLabel(&pod.ObjectMeta, label, id)
+		RunPod(ctx, c, pod)
+	}
+
+	count := int32(len(pods))
+	budget := Create(ctx, c, &policyv1.PodDisruptionBudget{
+		ObjectMeta: metav1.ObjectMeta{Namespace: pods[0].Namespace, Name: pods[0].Name},
+		Spec: policyv1.PodDisruptionBudgetSpec{
+			MinAvailable: new(intstr.FromInt32(count)),
+			Selector:     &metav1.LabelSelector{MatchLabels: map[string]string{label: id}},
+		},
+	})
+	budget.Status = policyv1.PodDisruptionBudgetStatus{ObservedGeneration: budget.Generation, CurrentHealthy: count, DesiredHealthy: count, ExpectedPods: count}
+	Expect(c.Status().Update(ctx, budget)).To(Succeed())
 }
 
 // SimulatePods simulates the scheduler and kubelets for Aether's Pods until ctx is done. It binds DaemonSet Pods to
