@@ -45,26 +45,27 @@ func ResumedAt(o Owner, now time.Time) time.Time {
 	return instants.Latest(o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time)
 }
 
-// BlockedDrain returns the new DrainBlocked condition, or nil. The condition of an earlier drain is first removed,
-// because an update would keep its time.
+// BlockedDrain returns the new DrainBlocked condition with Cluster API's latest report, or nil. The condition of an
+// earlier drain is first removed, because an update would keep its time.
 func BlockedDrain(o Owner, machines []*clusterv1.Machine) *metav1.Condition {
 	stored := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	for _, m := range machines {
 		hasTimeout := ptr.Deref(m.Spec.Deletion.NodeDrainTimeoutSeconds, 0) > 1
 		canTimeOut := m.Status.Deletion != nil && hasTimeout
-		switch {
-		case !canTimeOut || !capi.IsDrainBlocked(m):
-			continue
-		case stored == nil:
-			return &metav1.Condition{
-				Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
-				Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + m.Name + ": " + conditions.GetMessage(m, clusterv1.MachineDeletingCondition),
-			}
-		case describesDrainOf(stored, m):
-			return stored
+		isFirstOrSameDrain := stored == nil || describesDrainOf(stored, m)
+		if canTimeOut && isFirstOrSameDrain && capi.IsDrainBlocked(m) {
+			return NewDrainBlocked(m, conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
 		}
 	}
 	return nil
+}
+
+// NewDrainBlocked returns the DrainBlocked condition for a Machine whose drain has started.
+func NewDrainBlocked(m *clusterv1.Machine, report string) *metav1.Condition {
+	return &metav1.Condition{
+		Type: v1alpha1.DrainBlockedCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.Status.Deletion.NodeDrainStartTime,
+		Reason: v1alpha1.MachineDeletingReason, Message: "Machine " + m.Name + ": " + report,
+	}
 }
 
 func describesDrainOf(blocked *metav1.Condition, m *clusterv1.Machine) bool {

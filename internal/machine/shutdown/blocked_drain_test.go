@@ -49,3 +49,24 @@ func TestUnseenTimeoutIgnoresADrainThatWasPaused(t *testing.T) {
 		})
 	}
 }
+
+func TestBlockedDrainFollowsTheReportOfOneMachineAndKeepsItsTime(t *testing.T) {
+	g := NewWithT(t)
+	blockedBy := func(name, pod string, started time.Time) *clusterv1.Machine {
+		m := terminating(clusterv1.MachineDeletingDrainingNodeReason, nil).Machine
+		m.Name = name
+		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
+		m.Status.Deletion.NodeDrainStartTime = metav1.NewTime(started)
+		m.Status.Conditions[0].Message = "Pod " + pod + ": cannot evict pod"
+		return m
+	}
+
+	pool := &clusterv1.MachineDeployment{}
+	first := BlockedDrain(pool, []*clusterv1.Machine{blockedBy("b", "web", noon)})
+	g.Expect(first.Message).To(Equal("Machine b: Pod web: cannot evict pod"))
+	pool.SetConditions([]metav1.Condition{*first})
+
+	later := BlockedDrain(pool, []*clusterv1.Machine{blockedBy("a", "cache", noon.Add(time.Minute)), blockedBy("b", "database", noon)})
+	g.Expect(later.Message).To(Equal("Machine b: Pod database: cannot evict pod"))
+	g.Expect(later.LastTransitionTime).To(Equal(first.LastTransitionTime))
+}

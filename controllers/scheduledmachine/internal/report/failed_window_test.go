@@ -22,11 +22,13 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestFailedWindowIsAWarningUntilANodeIsUsable(t *testing.T) {
@@ -143,4 +145,30 @@ func TestFailedWindowHasTheDateOfAReclaimFromTheEndOfTheWindowUntilTheResume(t *
 	w.override = nil
 	w.reconcile()
 	g.Expect(w.verdict()).To(Equal("OK OutOfWindow"))
+}
+
+func TestBlockedDrainHasTheLastReportOfADrainThatTimedOut(t *testing.T) {
+	const draining, waiting = clusterv1.MachineDeletingDrainingNodeReason, clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	const earlier = "Machine worker: * Pod earlier"
+	for name, row := range map[string]struct {
+		step       string
+		drainEnded time.Time
+		want       string
+	}{
+		"the drain is overdue":                     {draining, time.Time{}, "Machine worker: * Pod x"},
+		"the end of the drain is not recorded yet": {waiting, time.Time{}, earlier},
+		"a volume keeps the host":                  {waiting, Noon.Add(5 * time.Minute), earlier},
+		"the drain has ended in time":              {waiting, Noon.Add(time.Minute), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := NewSnapshot(schedule.Off, AtDeletionStage(row.step), After(6*time.Minute))
+			s.Machine.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(300))
+			s.Machine.Status.Deletion.WaitForNodeVolumeDetachStartTime = metav1.NewTime(row.drainEnded)
+			s.ScheduledMachine.Status.Conditions = []metav1.Condition{
+				{Type: v1alpha1.DrainBlockedCondition, LastTransitionTime: metav1.NewTime(Noon), Message: earlier},
+			}
+
+			NewWithT(t).Expect(ptr.Deref(blockedDrain(s), metav1.Condition{}).Message).To(Equal(row.want))
+		})
+	}
 }
