@@ -25,6 +25,7 @@ import (
 	"errors"
 	"fmt"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -65,8 +66,8 @@ type Report struct {
 	PodsAreGone, VolumesAreDetached bool
 	// HasVolumes is true if the attempt has found an attached volume.
 	HasVolumes bool
-	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed for
-	// another reason than a disruption budget, and must be repeated.
+	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
+	// being refused, and must be repeated.
 	IsEvicting bool
 	// NodeCreated is zero if the Node is missing or could not be read.
 	NodeCreated time.Time
@@ -132,8 +133,8 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 	evictions := v.helper.EvictPods(ctx, pods)
 	report.PodsAreGone = evictions.DrainCompleted()
 	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
-	for failure := range evictions.PodsFailedEviction { // Cluster API returns only the text of the API server's error.
-		if !strings.Contains(failure, "violate the pod's disruption budget") {
+	for failure := range evictions.PodsFailedEviction {
+		if !refusal.MatchString(failure) {
 			report.IsEvicting = true
 		}
 	}
@@ -141,6 +142,10 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 	report.addObstacle(evictions.ConditionMessage(metav1.NewTime(progress.Started)))
 	return nil
 }
+
+// refusal matches the error of an eviction that a disruption budget, several budgets, a webhook or an admission policy
+// has refused. Cluster API returns only the text of the API server's error.
+var refusal = regexp.MustCompile(`violate the pod's disruption budget|more than one PodDisruptionBudget|denied (the )?request`)
 
 // isInGracePeriod reports whether an evicted Pod still has time to stop. Its deletionTimestamp is the end of that time,
 // and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.

@@ -50,6 +50,8 @@ type fixture struct {
 	node    *corev1.Node
 	// listErr, if set, returns the error for a List call, or nil to allow the call.
 	listErr func(client.ObjectList) error
+	// evictionErr is the result of each eviction.
+	evictionErr error
 
 	// evicted maps the name of a Pod to the grace period of its eviction.
 	evicted map[string]*int64
@@ -82,7 +84,7 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 			},
 			SubResourceCreate: func(_ context.Context, _ client.Client, _ string, pod, eviction client.Object, _ ...client.SubResourceCreateOption) error {
 				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
-				return nil
+				return f.evictionErr
 			},
 		}).Build()
 	return &Drainer{APIReader: c, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
@@ -262,6 +264,25 @@ func TestDrainGivesNoMoreTimeToAPodThatOutlastsItsGracePeriod(t *testing.T) {
 	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
 	report := f.drainer(stuck).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", false)))
+}
+
+func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
+	for message, needsMoreTime := range map[string]bool{
+		"Cannot evict pod as it would violate the pod's disruption budget.":                                   false,
+		"This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.":    false,
+		`admission webhook "eviction.example.com" denied the request: the Pod is being moved`:                 false,
+		`pods "web" is forbidden: ValidatingAdmissionPolicy 'keep' with binding 'keep' denied request: never`: false,
+		`Internal error occurred: failed calling webhook "eviction.example.com": connection refused`:          true,
+		"Too many requests, please try again later.":                                                          true,
+		"etcdserver: request timed out": true,
+	} {
+		t.Run(message, func(t *testing.T) {
+			f := newFixture()
+			f.evictionErr = errors.New(message)
+			report := f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
+			NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", needsMoreTime)))
+		})
+	}
 }
 
 func attachedTo(node string) *storagev1.VolumeAttachment {
