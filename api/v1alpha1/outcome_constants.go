@@ -71,6 +71,6 @@ const (
 	// MachineReplacedEvent: a Machine that had failed to start was replaced.
 	MachineReplacedEvent = "MachineReplaced"
 	// DrainTimedOutEvent: a host is deleted with the Pods that outlasted nodeDrainTimeout. The message contains the last
-	// report of the drain.
+	// report of the drain. For a ScheduledMachine, it also lists these Pods.
 	DrainTimedOutEvent = "DrainTimedOut"
 )

@@ -102,7 +102,7 @@ type ScheduledMachineSpec struct {
 
 	// nodeDrainTimeout limits how long the Node is drained, and is copied to the Machine. It is a
 	// duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
-	// 5m.
+	// 5m. If the manager drains the Node, Pods that are still stopping then also get nodeVolumeDetachTimeout.
 	// +optional
 	// +kubebuilder:default="5m"
 	// +kubebuilder:validation:MaxLength=32

@@ -82,7 +82,25 @@ func JoinTruncated(all []string) string {
 	if len(all) <= limit {
 		return strings.Join(all, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(all[:limit], ", "), len(all)-limit)
+	return joinFirst(all, limit)
+}
+
+// JoinWithin joins as many items with commas as fit into limit bytes, but at least one. It then appends the number of
+// remaining items, which can exceed the limit.
+func JoinWithin(all []string, limit int) string {
+	const separator = ", "
+	length := -len(separator)
+	for i, item := range all {
+		length += len(separator) + len(item)
+		if i > 0 && length > limit {
+			return joinFirst(all, i)
+		}
+	}
+	return strings.Join(all, separator)
+}
+
+func joinFirst(all []string, count int) string {
+	return fmt.Sprintf("%s and %d more", strings.Join(all[:count], ", "), len(all)-count)
 }
 
 // Count returns a number with a noun that has a regular plural, such as "1 Machine" or "2 Machines".

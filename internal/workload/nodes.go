@@ -100,34 +100,57 @@ func (n *Nodes) Source(workers int) source.Source {
 // Do runs an operation with a timeout, if the cluster is reachable and the concurrency limit allows it. req is
 // the request that the controller is reconciling.
 func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
-	key := client.ObjectKeyFromObject(cluster)
-	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
-	err := n.watchNodes(ctx, key)
-	isDisconnected := errors.Is(err, clustercache.ErrClusterNotConnected)
-	switch {
-	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
-		return Result{Outcome: Waiting, RetryAfter: RetryInterval}
-	case isDisconnected && n.Clusters.Untried(ctx, cluster): // No attempt to connect or reconnect has been made yet.
-		return Result{Outcome: NotConnected, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}
-	case isDisconnected:
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil)} // The ClusterCache triggers a reconcile when it connects.
-	case n.Clusters.Silent(ctx, key, time.Now()): // It is connected, but has failed its health probes for too long.
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}
-	case n.hasJustTimedOut(ctx, key):
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}
-	case err != nil:
-		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}
+	result, isReachable := n.checkConnection(ctx, cluster)
+	if !isReachable {
+		return result
 	}
 
+	key := client.ObjectKeyFromObject(cluster)
 	acquired := n.limiter.tryAcquire(key, req)
 	if !acquired {
 		return Result{Outcome: Waiting, RetryAfter: limiterRetry}
 	}
 	defer n.limiter.release(key)
 
+	return n.run(ctx, cluster, operation)
+}
+
+// DoAtOnce is like [Nodes.Do], but ignores the concurrency limit. It is for a rare read that cannot be repeated later.
+func (n *Nodes) DoAtOnce(ctx context.Context, _ reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
+	result, isReachable := n.checkConnection(ctx, cluster)
+	if !isReachable {
+		return result
+	}
+	return n.run(ctx, cluster, operation)
+}
+
+func (n *Nodes) run(ctx context.Context, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
 	limited, cancel := context.WithTimeout(ctx, RequestTimeout)
 	defer cancel()
 	return n.resultOf(ctx, cluster, operation(limited))
+}
+
+// checkConnection reports whether requests may be sent to a cluster. If not, the result has the cause.
+func (n *Nodes) checkConnection(ctx context.Context, cluster *clusterv1.Cluster) (result Result, isReachable bool) {
+	key := client.ObjectKeyFromObject(cluster)
+	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
+	err := n.watchNodes(ctx, key)
+	isDisconnected := errors.Is(err, clustercache.ErrClusterNotConnected)
+	switch {
+	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
+		return Result{Outcome: Waiting, RetryAfter: RetryInterval}, false
+	case isDisconnected && n.Clusters.Untried(ctx, cluster): // No attempt to connect or reconnect has been made yet.
+		return Result{Outcome: NotConnected, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}, false
+	case isDisconnected:
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil)}, false // The ClusterCache triggers a reconcile when it connects.
+	case n.Clusters.Silent(ctx, key, time.Now()): // It is connected, but has failed its health probes for too long.
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}, false
+	case n.hasJustTimedOut(ctx, key):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}, false
+	case err != nil:
+		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}, false
+	}
+	return Result{}, true
 }
 
 // hasJustTimedOut reports whether a request has just timed out, and no probe has succeeded since. No requests are sent

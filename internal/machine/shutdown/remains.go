@@ -59,22 +59,30 @@ type Loss struct {
 	Failure *v1alpha1.FailedWindow
 	// Reasons has the reason of Failure and all others. Each gets a Warning Event.
 	Reasons []string
+
+	// eventMessage is for the Events and the log, which have more room than the status.
+	eventMessage string
 }
 
 // NewLoss returns a loss with at least one reason. The most serious reason comes first.
 func NewLoss(at time.Time, message string, reasons ...string) Loss {
-	return Loss{Failure: status.NewFailedWindow(at, reasons[0], message), Reasons: reasons}
+	return Loss{Failure: status.NewFailedWindow(at, reasons[0], message), Reasons: reasons, eventMessage: status.Message(message)}
 }
 
 // Emit emits the Events of the loss.
 func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
 	for _, reason := range l.Reasons {
-		recorder.Event(o, corev1.EventTypeWarning, reason, l.Failure.Message)
+		recorder.Event(o, corev1.EventTypeWarning, reason, l.eventMessage)
 	}
 }
 
-// Judge returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it.
-func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
+// Judge is like [LossOf] for a caller that has not listed the Pods.
+func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss { return LossOf(p, m, r, nil) }
+
+// LossOf returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it. running names
+// the Pods that stop with the host, if they are known. The report cannot replace them: it names only a few Pods for each
+// cause, and some of those may have left since.
+func LossOf(p Policy, m *clusterv1.Machine, r Remains, running []string) Loss {
 	if r.WaitsEndedAt.IsZero() {
 		return Loss{}
 	}
@@ -85,7 +93,8 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 		sentences = append(sentences, fmt.Sprintf("The volumes of Machine %s did not detach within %s, so its host is deleted while they are attached. "+
 			"Check that they still exist, and find out why they did not detach.", m.Name, p.VolumeTimeout(m)))
 	}
-	if r.Pods && !skipsWait(p.drainTimeout(m)) {
+	losesPods := r.Pods && !skipsWait(p.drainTimeout(m))
+	if losesPods {
 		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
 		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
 			"The remedy depends on why they stayed or returned (see docs/troubleshooting.md#a-drain-timed-out).")
@@ -93,11 +102,34 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 	if len(reasons) == 0 {
 		return Loss{}
 	}
-	if r.Report != "" {
-		sentences = append(sentences, "Last report: "+r.Report)
+
+	describe := func(limit int) string {
+		message := strings.Join(sentences, " ")
+		if losesPods && len(running) > 0 {
+			message += fmt.Sprintf(" Still running (%d): ", len(running))
+			message += status.JoinWithin(running, limit-len(message)) + "."
+		}
+		if r.Report != "" {
+			message += " Last report: " + status.Message(r.Report)
+		}
+		return message
 	}
-	return NewLoss(r.WaitsEndedAt, strings.Join(sentences, " "), reasons...)
+
+	return Loss{
+		Failure:      status.NewFailedWindow(r.WaitsEndedAt, reasons[0], describe(listEndInStatus)),
+		Reasons:      reasons,
+		eventMessage: describe(listEndInEvent),
+	}
 }
+
+// The list of Pods ends within this many bytes of a message.
+const (
+	// listEndInStatus keeps the list whole in a verdict, which has 1,000 bytes and starts with the time of the failure.
+	listEndInStatus = 900
+	// listEndInEvent is enough for the usual maximum of 110 Pods, with names of 100 bytes. The API server limits only
+	// the message of an Event that has an eventTime, which the manager does not set.
+	listEndInEvent = 12000
+)
 
 // skipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
 func skipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }

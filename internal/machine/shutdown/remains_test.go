@@ -17,15 +17,20 @@ limitations under the License.
 package shutdown
 
 import (
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T) {
@@ -71,4 +76,21 @@ func TestJudgePointsToTheRemediesAndNamesTheRemainingPods(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(failed.Message).To(MatchRegexp(`docs/troubleshooting\.md#a-drain-timed-out.*Pod jobs/build`))
 	g.Expect(failed.Message).NotTo(ContainSubstring("nodeDrainTimeout"), "a longer timeout does not help if evicted Pods return")
+}
+
+func TestLossOfListsAllPodsOfAFullNodeInTheEventAndCountsThoseThatTheStatusOmits(t *testing.T) {
+	g := NewWithT(t)
+	var running []string
+	for i := range 110 {
+		running = append(running, fmt.Sprintf("jobs/%095d", i))
+	}
+	m := terminating(clusterv1.MachineDeletingWaitingForVolumeDetachReason, new(int32(60))).Machine
+	loss := LossOf(Policy{}, m, Remains{Pods: true, Volumes: true, Report: "Still attached: data", WaitsEndedAt: noon}, running)
+
+	recorder := record.NewFakeRecorder(2)
+	loss.Emit(recorder, m)
+	g.Expect(recorder.Events).To(Receive(HaveSuffix("Still running (110): %s. Last report: Still attached: data", strings.Join(running, ", "))))
+
+	verdict := status.VerdictOf(health.OfFailedWindow(*loss.Failure))
+	g.Expect(verdict.Message).To(ContainSubstring("Still running (110): %s and 105 more.", strings.Join(running[:5], ", ")))
 }

@@ -41,7 +41,7 @@ func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 			Report:       attempt.Obstacle,
 			WaitsEndedAt: s.RealNow,
 		}
-		return shutdown.ForMachine(s.ScheduledMachine.Spec).Judge(s.Machine, remains)
+		return shutdown.LossOf(shutdown.ForMachine(s.ScheduledMachine.Spec), s.Machine, remains, attempt.Running)
 	// Cluster API has still not found the Node, so it cannot drain it. The manager does not drain it either.
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		message := "Cluster API did not find the Node of Machine " + s.Machine.Name + " in time, so its host may be deleted without a drain"
@@ -68,11 +68,11 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 	switch {
 	case !remains.Volumes: // The last report can be about volumes that have detached since.
 		remains.Report = cmp.Or(blockingPods, remains.Report)
-	case remains.Pods: // Both Pods and volumes remain.
-		remains.Report = strings.TrimSpace(blockingPods + "\n" + remains.Report)
+	case remains.Pods: // Both remain. The volumes come first, because a long report is cut.
+		remains.Report = strings.TrimSpace(remains.Report + "\n" + blockingPods)
 	}
 	// With an empty policy, the Machine's own timeouts apply.
-	return shutdown.Policy{}.Judge(deletion.Machine, remains)
+	return shutdown.LossOf(shutdown.Policy{}, deletion.Machine, remains, deletion.Running)
 }
 
 // lossOfUnseenShutdown returns a loss if the status shows a blocked drain whose Machine has since disappeared or been

@@ -48,6 +48,9 @@ import (
 // PollInterval is the interval between two attempts. Pods and volumes are not watched.
 const PollInterval = 10 * time.Second
 
+// maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
+const maxEvictionReportBytes = 2048
+
 // Drainer drains the Nodes of ScheduledMachines. It is safe for concurrent use.
 type Drainer struct {
 	// Nodes limits how many workers each workload cluster can occupy.
@@ -64,6 +67,8 @@ type Report struct {
 	Done bool
 	// PodsAreGone and VolumesAreDetached are false if the attempt could not find that out.
 	PodsAreGone, VolumesAreDetached bool
+	// Running names the unfinished Pods that the attempt has found, and that the drain does not skip.
+	Running []string
 	// HasVolumes is true if the attempt has found an attached volume.
 	HasVolumes bool
 	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
@@ -100,7 +105,7 @@ type Skips struct {
 // Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes.
 func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, skips Skips) Report {
 	report := Report{PodsAreGone: skips.Pods, VolumesAreDetached: skips.Volumes}
-	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
+	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(ctx context.Context, v visit) error {
 		report.NodeCreated = v.node.CreationTimestamp.Time
 		if !skips.Pods {
 			if err := v.evictPods(ctx, &report); err != nil {
@@ -132,6 +137,7 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 
 	evictions := v.helper.EvictPods(ctx, pods)
 	report.PodsAreGone = evictions.DrainCompleted()
+	report.Running = namesOfRunning(pods)
 	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
 	for failure := range evictions.PodsFailedEviction {
 		if !refusal.MatchString(failure) {
@@ -139,7 +145,7 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 		}
 	}
 
-	report.addObstacle(evictions.ConditionMessage(metav1.NewTime(progress.Started)))
+	report.addObstacle(status.Shorten(evictions.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
 	return nil
 }
 
@@ -153,24 +159,35 @@ func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
 }
 
-// FindsNoPods reports whether all Pods that a drain would evict have stopped by themselves. It reports false unless the
-// Node is Ready, because a host that shuts down also stops its Pods.
-func (d *Drainer) FindsNoPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (isEmpty bool) {
-	isRunning := func(pod *corev1.Pod) bool {
-		return pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
-	}
-	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
+// RunningPods names the unfinished Pods that a drain would evict. isKnown is false unless the Node is Ready, because a host
+// that shuts down also stops its Pods. It is for a host that is being deleted, so it does not wait for its turn.
+func (d *Drainer) RunningPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (names []string, isKnown bool) {
+	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
 		pods, err := v.listPods(ctx)
-		isListReliable := err == nil && noderefutil.IsNodeReady(v.node)
-		isEmpty = isListReliable && !slices.ContainsFunc(pods.Pods(), isRunning)
+		if err == nil && noderefutil.IsNodeReady(v.node) {
+			names = namesOfRunning(pods)
+			isKnown = true
+		}
 		return err
 	})
-	return result.Outcome == workload.Done && isEmpty
+	return names, isKnown
+}
+
+// namesOfRunning returns the sorted names of the Pods that have not finished, each as NAMESPACE/NAME.
+func namesOfRunning(pods *capidrain.PodDeleteList) []string {
+	var names []string
+	for _, pod := range pods.Pods() {
+		if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
+			names = append(names, client.ObjectKeyFromObject(pod).String())
+		}
+	}
+	slices.Sort(names)
+	return names
 }
 
 // Uncordon removes the cordon that Drain has set. It leaves any other cordon in place.
 func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
-	result := d.attempt(ctx, cluster, machine, func(ctx context.Context, v visit) error {
+	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(ctx context.Context, v visit) error {
 		if !shutdown.HasDrainCordon(v.node) {
 			return nil
 		}
@@ -179,8 +196,11 @@ func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, mach
 	return Report{}.after(result)
 }
 
+// runner is [workload.Nodes.Do] or [workload.Nodes.DoAtOnce].
+type runner func(context.Context, ctrl.Request, *clusterv1.Cluster, func(context.Context) error) workload.Result
+
 // attempt calls step with the Machine's Node, if there is one.
-func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) error) workload.Result {
+func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) error) workload.Result {
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(4)) // Cluster API's package logs each attempt. The manager's default level is 2.
 	rules, err := d.reads.drainRules(ctx, d.APIReader, machine.Namespace)
 	if err != nil {
@@ -188,7 +208,7 @@ func (d *Drainer) attempt(ctx context.Context, cluster *clusterv1.Cluster, machi
 	}
 
 	key := client.ObjectKeyFromObject(cluster)
-	return d.Nodes.Do(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
+	return run(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
 		return d.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
 			node, err := d.readNode(ctx, live, key, machine)
 			if node == nil {

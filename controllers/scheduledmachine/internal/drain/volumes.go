@@ -29,7 +29,7 @@ import (
 )
 
 // namedVolumes limits how many volumes a message names.
-const namedVolumes = 3
+const namedVolumes = 20
 
 // describeAttachedVolumes names the volumes that are still attached to the Node, or returns "". Like Cluster API, it
 // ignores the volumes of an unreachable Node and of the Pods that the drain skips, because they never detach.

@@ -68,7 +68,7 @@ func (l *Losses) Failure(owner types.UID) *v1alpha1.FailedWindow {
 func (l *Losses) End(owner types.UID) { l.failures.Delete(owner) }
 
 // Shutdown returns the loss of a shutdown whose host Cluster API is deleting. It judges each shutdown once.
-// It checks the Pods that outlasted the drain, because they can have finished during the wait for volumes.
+// It lists the Pods that outlasted the drain, because they can have finished during the wait for volumes.
 func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss {
 	sm := s.ScheduledMachine
 	deletion, wasWatched := o.Losses.unjudged.Get(sm.UID)
@@ -95,7 +95,9 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	hasHost := hasLeftPods && s.Machine != nil && s.Machine.UID == deletion.Machine.UID
 	canReadPods := o.Drainer != nil && s.ClusterStays()
 	if hasHost && canReadPods {
-		deletion.Pods = !o.Drainer.FindsNoPods(ctx, s.Cluster, s.Machine)
+		running, isKnown := o.Drainer.RunningPods(ctx, s.Cluster, s.Machine)
+		deletion.Running = running
+		deletion.Pods = len(running) > 0 || !isKnown
 	}
 	return decide.LossOfShutdown(s, deletion)
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package observe
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -25,6 +26,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -48,6 +50,19 @@ func waitingForVolumes(stage string, detached corev1.ConditionStatus) Change {
 	}
 }
 
+// observerOfJob returns an Observer, and its workload cluster, whose only Node has the Pod jobs/build.
+func observerOfJob(o state.Snapshot, phase corev1.PodPhase, nodeReady corev1.ConditionStatus) (*Observer, client.Client) {
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: nodeReady}}
+	job := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Status: corev1.PodStatus{Phase: phase}}
+	remote := fake.NewClientBuilder().WithObjects(node, job, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
+		WithIndex(job, "spec.nodeName", func(client.Object) []string { return []string{node.Name} }).Build()
+	return &Observer{Drainer: &drain.Drainer{
+		Nodes:     workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(o.Cluster), remote),
+		APIReader: fake.NewClientBuilder().WithScheme(NewScheme()).Build(),
+	}}, remote
+}
+
 func TestShutdownIsJudgedOnceWhenTheHostIsDeleted(t *testing.T) {
 	waits := waitingForVolumes(clusterv1.MachineDeletingWaitingForVolumeDetachReason, corev1.ConditionFalse)
 	detached := waitingForVolumes(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, corev1.ConditionTrue)
@@ -68,19 +83,24 @@ func TestShutdownIsJudgedOnceWhenTheHostIsDeleted(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			o := NewSnapshot(schedule.Off, row.machine, After(row.after))
-			node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}}
-			node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: row.nodeReady}}
-			job := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Status: corev1.PodStatus{Phase: row.job}}
-			remote := fake.NewClientBuilder().WithObjects(node, job, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
-				WithIndex(job, "spec.nodeName", func(client.Object) []string { return []string{node.Name} }).Build()
-			observer := &Observer{Drainer: &drain.Drainer{
-				Nodes:     workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(o.Cluster), remote),
-				APIReader: fake.NewClientBuilder().WithScheme(NewScheme()).Build(),
-			}}
+			observer, remote := observerOfJob(o, row.job, row.nodeReady)
 
 			g.Expect(ptr.Deref(observer.Shutdown(t.Context(), o).Failure, v1alpha1.FailedWindow{}).Reason).To(Equal(row.want))
-			g.Expect(remote.Delete(t.Context(), node)).To(Succeed())
+			g.Expect(remote.Delete(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "node"}})).To(Succeed())
 			g.Expect(observer.Shutdown(t.Context(), o).Failure).To(BeNil(), "it is not judged again")
 		})
 	}
+}
+
+func TestShutdownListsTheRunningPodsWhileAnotherHostUsesAllWorkersOfTheCluster(t *testing.T) {
+	g := NewWithT(t)
+	o := NewSnapshot(schedule.Off, waitingForVolumes(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, corev1.ConditionTrue), After(10*time.Minute))
+	observer, _ := observerOfJob(o, corev1.PodRunning, corev1.ConditionTrue)
+
+	var failure *v1alpha1.FailedWindow
+	observer.Drainer.Nodes.Do(t.Context(), ctrl.Request{}, o.Cluster, func(ctx context.Context) error {
+		failure = observer.Shutdown(ctx, o).Failure
+		return nil
+	})
+	g.Expect(failure).To(HaveField("Message", ContainSubstring("Still running (1): jobs/build.")))
 }

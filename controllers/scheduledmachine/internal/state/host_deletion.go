@@ -31,6 +31,8 @@ import (
 type HostDeletion struct {
 	Machine *clusterv1.Machine
 	shutdown.Remains
+	// Running names the Pods that stop with the host. It is empty if they are unknown.
+	Running []string
 }
 
 // HostDeletionOf returns the [HostDeletion] of a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
