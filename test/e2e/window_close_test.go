@@ -19,6 +19,7 @@ limitations under the License.
 package e2e_test
 
 import (
+	"fmt"
 	"sync"
 	"time"
 
@@ -193,5 +194,33 @@ var _ = Describe("A window that closes", func() {
 		}
 		Expect(names).To(ContainElements(moved))
 		Expect(names).NotTo(ContainElement(stays), "Cluster API leaves DaemonSets alone")
+	})
+
+	It("names all Pods that outlast the drain, and none that has left", expectations.Periodic, func() {
+		end := now.TransitionTime()
+		sm := createTainted("overrun", environment.Taints(batch), schedule(environment.Window(end.Add(-time.Hour), end)),
+			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "15s" })
+		endsSlowly := func(spec *corev1.PodSpec) { spec.TerminationGracePeriodSeconds = new(int64(3600)) }
+
+		var pods []*corev1.Pod
+		for i := range 3 {
+			pods = append(pods, createPod(fmt.Sprintf("a-leaves-%d", i), onNode(sm.Name), tolerates(batch)))
+		}
+		for i := range 5 {
+			pods = append(pods, createPod(fmt.Sprintf("job-%d", i), onNode(sm.Name), tolerates(batch), args("--linger=1h"), endsSlowly))
+		}
+		protected := createPod("protected", onNode(sm.Name), tolerates(batch))
+		createIn(&policyv1.PodDisruptionBudget{
+			ObjectMeta: metav1.ObjectMeta{Namespace: protected.Namespace, Name: protected.Name},
+			Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: protected.Labels}},
+		})
+		for _, pod := range append(pods, protected) {
+			Eventually(state(pod)).Should(Equal("ready on " + sm.Name))
+		}
+
+		now.Jump(end)
+		const list = "Still running (6): default/job-0, default/job-1, default/job-2, default/job-3, default/job-4, default/protected."
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.DrainTimedOutEvent)).Should(ConsistOf(ContainSubstring(list)))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.Verdict.Message", ContainSubstring(list)))
 	})
 })

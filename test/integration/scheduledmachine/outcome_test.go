@@ -26,7 +26,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/rand"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -99,25 +98,6 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 
 		waitForPhase(create("outcome-recreated"), v1alpha1.PhaseActive)
 		Expect(expectations.Gone(ctx, workload.Client, left)(Default)).To(BeTrue())
-	})
-
-	It("warns about a drain that ends by timeout", expectations.Periodic, func() {
-		sm := createReady("outcome-drain", func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "1h" })
-		createServiceAccount()
-		pod := createPod("never-terminates", sm.Name)
-		expectations.Edit(ctx, workload.Client, pod, func(p *corev1.Pod) { p.Finalizers = []string{"example.com/stuck"} })
-		DeferCleanup(func() { expectations.Edit(ctx, workload.Client, pod, func(p *corev1.Pod) { p.Finalizers = nil }) })
-		edit(sm, killed(true))
-		Eventually(message(sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring(pod.Name))
-		edit(sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "2s" })
-		Eventually(func(g Gomega) []string {
-			// Cluster API checks the timeout when the Machine changes, and otherwise only every 20 seconds.
-			g.Expect(client.IgnoreNotFound(environment.Edit(ctx, env.Client, named[clusterv1.Machine](sm), func(m *clusterv1.Machine) {
-				metav1.SetMetaDataAnnotation(&m.ObjectMeta, "example.com/changed", rand.String(5))
-			}))).To(Succeed())
-			return events(sm, v1alpha1.DrainTimedOutEvent)(g)
-		}).Should(ConsistOf(ContainSubstring(pod.Name)))
-		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.LastFailedWindow", HaveValue(HaveField("Message", ContainSubstring(pod.Name)))))
 	})
 
 	It("is not affected by a webhook that hangs for more ScheduledMachines than there are workers", expectations.Periodic, func() {

@@ -189,20 +189,4 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		now.Jump(opening.Add(day))
 		waitForNodes(md, 1)
 	})
-
-	It("ends a drain that a PodDisruptionBudget blocks after nodeDrainTimeout", expectations.Periodic, func() {
-		opening, closing := openWindow()
-		md := addDeployment("drain-timeout", 1)
-		sp := addSchedule(md.Name, opening, closing, sizes(exactly(1), exactly(0)), func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })
-		node := waitForNodes(md, 1)[0]
-		expectations.BlockDrain(ctx, workload.Client, podOn(node))
-
-		now.Jump(closing)
-		waitForNodes(md, 0)
-		Eventually(expectations.Events(ctx, env.Client, md, v1alpha1.DrainTimedOutEvent)).Should(ConsistOf(ContainSubstring("Machine " + node)))
-		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict.Message", MatchRegexp("last window failed.*Machine "+node)))
-
-		now.Jump(opening.Add(day))
-		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
-	})
 })

@@ -32,6 +32,9 @@ import (
 
 const byNode = "spec.nodeName"
 
+// KeepPodLabel marks a Pod that ends slowly. The simulated kubelet removes a terminating Pod only once it lacks this label.
+const KeepPodLabel = "example.com/keeps-running"
+
 // podInformer watches the cluster's Pods, so that the fleet can remove terminating Pods as a kubelet does. Otherwise, a drain would never finish.
 func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
 	assigned := func(o *metav1.ListOptions) { o.FieldSelector = "spec.nodeName!=" }
@@ -98,7 +101,7 @@ func (f *fleet) seePod(o any) {
 	if !ok || pod.DeletionTimestamp == nil || ptr.Deref(pod.DeletionGracePeriodSeconds, 0) == 0 {
 		return
 	}
-	if f.machine(pod.Spec.NodeName) == nil {
+	if f.machine(pod.Spec.NodeName) == nil || metav1.HasLabel(pod.ObjectMeta, KeepPodLabel) {
 		return
 	}
 	f.queue.Add(item{
