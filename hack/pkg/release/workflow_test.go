@@ -60,6 +60,20 @@ func TestReleaseWorkflowWaitsForUpgradesButForNoRandomSearch(t *testing.T) {
 	g.Expect(parts).NotTo(ContainElement(BeElementOf("schedules", "sequences", "failed-windows", "fuzz")))
 }
 
+func TestOnlyItsOwnWorkflowRunsTheSearchWithKnownFailures(t *testing.T) {
+	g := NewWithT(t)
+	cmd := exec.CommandContext(t.Context(), "make", "--no-print-directory", "list-parts")
+	cmd.Dir = options().Root
+	cmd.Env = []string{"PATH=" + os.Getenv("PATH")} // A make target that runs this test may have set PARTS.
+	parts, err := cmd.Output()
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(strings.Fields(string(parts))).To(And(ContainElement("sequences"), Not(ContainElement("failed-windows"))))
+
+	workflow, err := os.ReadFile("../../../.github/workflows/failed-windows.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(string(workflow)).To(And(ContainSubstring("cron:"), ContainSubstring("command: make test-failed-windows")))
+}
+
 func TestMakeTakesTheRegistryFromTheRepository(t *testing.T) {
 	g := NewWithT(t)
 	cmd := exec.CommandContext(t.Context(), "make", "--dry-run", "images", "release-upload", "REPOSITORY=Example-Org/fork", "VERSION=v0.2.0-rc.1")
