@@ -71,8 +71,8 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 
 	steps, err := doctest.Scripts("docs/api/scheduledmachine.md", "Replace a Machine")
 	Expect(err).NotTo(HaveOccurred())
-	Expect(steps).To(HaveLen(4))
-	cordon, book, listPods, replace := steps[0], steps[1], steps[2], steps[3]
+	Expect(steps).To(HaveLen(5))
+	cordon, book, listPods, kill, revive := steps[0], steps[1], steps[2], steps[3], steps[4]
 	run(cordon)
 	Expect(run(book)).To(ContainSubstring("ScheduledMachine pc-001"))
 	DeferCleanup(func() { run("kubectl delete bookings --all") })
@@ -80,7 +80,8 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 	Expect(run(listPods)).To(MatchRegexp(`job .* Pending`))
 	run(finishJob)
 	Expect(run(listPods)).To(MatchRegexp(`job .* (Succeeded|Completed)`))
-	run(replace)
+	run(kill)
+	run(revive)
 
 	Eventually(node).Should(And(
 		HaveField("UID", Not(Equal(original))),
