@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/external"
 	"sigs.k8s.io/cluster-api/util"
@@ -162,11 +163,9 @@ const emptySpecError = "spec in body should have at least 1 properties"
 func (r Client) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
 	err := r.Client.Create(ctx, o, options...)
-	if meta.IsNoMatchError(err) {
-		served, mappingErr := r.Client.RESTMapper().RESTMapping(o.GetObjectKind().GroupVersionKind().GroupKind())
-		if mappingErr == nil {
-			return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersionKind.GroupVersion())
-		}
+	// The RESTMapper remembers a version that a provider's upgrade has removed. The API server then returns NotFound.
+	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
+		return r.suggestServedVersion(ctx, o.GetObjectKind().GroupVersionKind(), err)
 	}
 
 	child, ok := o.(*unstructured.Unstructured)
@@ -177,6 +176,15 @@ func (r Client) Create(ctx context.Context, o client.Object, options ...client.C
 
 	delete(child.Object, "spec")
 	return r.Client.Create(ctx, child, options...)
+}
+
+// suggestServedVersion adds a remedy to the error of a request, if the provider serves the kind in another version.
+func (r Client) suggestServedVersion(ctx context.Context, requested schema.GroupVersionKind, err error) error {
+	served, servedErr := r.ServedVersion(ctx, requested.GroupKind())
+	if servedErr != nil || served == requested {
+		return err
+	}
+	return fmt.Errorf("%w: use apiVersion %s and update the fields to match", err, served.GroupVersion())
 }
 
 // WrapCreateError adds the object's kind and name, and the spec field that defines it, to a creation

@@ -18,11 +18,14 @@ package providers
 
 import (
 	"context"
+	"net/http"
 	"testing"
 
 	. "github.com/onsi/gomega"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -77,6 +80,29 @@ func TestCreateSuggestsServedVersion(t *testing.T) {
 	obj.SetGroupVersionKind(kind.WithVersion("v1"))
 	g.Expect(r.Create(t.Context(), obj)).To(MatchError(
 		`no matches for kind "HostMachine" in version "infrastructure.cluster.x-k8s.io/v1": use apiVersion infrastructure.cluster.x-k8s.io/v1beta2 and update the fields to match`))
+}
+
+func TestCreateSuggestsServedVersionAfterAnUpgradeHasRemovedTheCachedOne(t *testing.T) {
+	g := NewWithT(t)
+	kind := schema.GroupKind{Group: "bootstrap.cluster.x-k8s.io", Kind: "KubeadmConfig"}
+	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{{Group: kind.Group, Version: "v1beta1"}})
+	mapper.Add(kind.WithVersion("v1beta1"), meta.RESTScopeNamespace)
+
+	scheme := runtime.NewScheme()
+	g.Expect(apiextensionsv1.AddToScheme(scheme)).To(Succeed())
+	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{
+		Name: "kubeadmconfigs." + kind.Group, Labels: map[string]string{"cluster.x-k8s.io/v1beta2": "v1beta2"},
+	}}
+	notFound := apierrors.NewGenericServerResponse(http.StatusNotFound, "post", schema.GroupResource{Group: kind.Group, Resource: "kubeadmconfigs"}, "", "", 0, true)
+	fails := interceptor.Funcs{Create: func(context.Context, client.WithWatch, client.Object, ...client.CreateOption) error { return notFound }}
+	r := Client{Client: fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(mapper).WithObjects(crd).WithInterceptorFuncs(fails).Build()}
+
+	obj := &unstructured.Unstructured{}
+	obj.SetGroupVersionKind(kind.WithVersion("v1beta1"))
+	g.Expect(r.Create(t.Context(), obj)).To(MatchError(notFound.Error() + ": use apiVersion bootstrap.cluster.x-k8s.io/v1beta2 and update the fields to match"))
+
+	obj.SetGroupVersionKind(kind.WithVersion("v1beta2"))
+	g.Expect(r.Create(t.Context(), obj)).To(MatchError(notFound.Error()), "the version is not the cause")
 }
 
 func TestBuildHoldsEachSupportedKindButChangesOnlyTheHashOfKubeadm(t *testing.T) {
