@@ -101,10 +101,23 @@ func TestReconcileAdoptsAKustomizeBaseOnlyIfEveryNodeKeepsItsAgent(t *testing.T)
 	f.reconcile()
 	applied := conditions.Get(f.installation(), v1alpha1.AppliedCondition)
 	f.Expect(applied.Reason).To(Equal(v1alpha1.NodesWouldLoseAgentReason))
-	f.Expect(applied.Message).To(HaveSuffix("or uninstall the agents that were installed with kustomize. Nodes: a"))
+	f.Expect(applied.Message).To(MatchRegexp(`or first deselect the Cluster and wait .*, then uninstall the agents that were installed with kustomize, .*Nodes: a$`))
 	f.Expect(f.agents().Spec).To(Equal(before))
 
 	f.edit(func(i *v1alpha1.AetherInstallation) { i.Spec.Agent = v1alpha1.AetherAgent{} })
 	f.reconcile()
 	f.Expect(f.agents().Labels).To(HaveKeyWithValue(memberLabel, applySetID))
+}
+
+// The message of NodesWouldLoseAgent recommends this step.
+func TestReconcileLeavesAKustomizeBaseUnchangedIfItsClusterIsDeselectedAfterARefusal(t *testing.T) {
+	f := newFixtureWithKustomizeBase(t)
+	before := f.agents().Spec
+	f.edit(func(i *v1alpha1.AetherInstallation) { i.Spec.Agent = narrowTolerations.Agent })
+	f.reconcile()
+	f.Expect(conditions.GetReason(f.installation(), v1alpha1.AppliedCondition)).To(Equal(v1alpha1.NodesWouldLoseAgentReason))
+
+	f.uninstall()
+	f.Expect(f.isFinalized()).To(BeTrue())
+	f.Expect(f.agents().Spec).To(Equal(before))
 }

@@ -202,7 +202,9 @@ func (s *scope) findAgentLoss(ctx context.Context, live client.Client, inv *inve
 
 	reinstall := "delete AetherInstallation " + s.installation.Name + " to uninstall and reinstall Aether"
 	if !s.mayHaveHadAgents(inv) { // Deleting the AetherInstallation would leave these agents in place.
-		reinstall = "uninstall the agents that were installed with kustomize"
+		// The order matters: a Node without a started agent does not block the spec, so a check during the uninstall would apply it.
+		reinstall = "first deselect the Cluster and wait until AetherInstallation " + s.installation.Name + " is gone, " +
+			"then uninstall the agents that were installed with kustomize, and select the Cluster again"
 	}
 	return fmt.Sprintf("The spec was not applied because some Nodes would lose their agent and could no longer start Pods. "+
 		"Include them in spec.agent.tolerations or in the patch that excludes them, or %s. Nodes: %s", reinstall, status.JoinTruncated(names)), nil
