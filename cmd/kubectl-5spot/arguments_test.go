@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"encoding/json"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -25,10 +26,17 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
@@ -180,6 +188,78 @@ func TestReadOnlyCommandsAcceptTheNamesThatStatusPrints(t *testing.T) {
 			out, _, err := plugin.ExecuteLine(t, line)
 			NewWithT(t).Expect(out, err).To(Equal(want))
 		})
+	}
+}
+
+// logInToFleetOfAllKinds serves a fleet for which status prints a row of each kind.
+func logInToFleetOfAllKinds(t *testing.T) {
+	named := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
+	}
+	f := plugintest.ThreeClusters()
+	f.Gate("gpu-driver")
+	f.Aether("ci")
+	f.Aether("deleted") // An AetherInstallation can outlive its Cluster.
+	f.Book("missing", "evening", 0, time.Hour).Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.ClusterNotFoundReason, "")
+	f.Schedule(&clusterv1.MachineDeployment{ObjectMeta: named("missing"), Spec: clusterv1.MachineDeploymentSpec{ClusterName: "ci"}}, "poolless", environment.AlwaysOpen(), 1)
+	f.Objects = append(f.Objects,
+		&v1alpha1.AetherAddon{ObjectMeta: named("aether")},
+		&v1alpha1.SharedSchedule{ObjectMeta: named("hours"), Spec: environment.AlwaysOpen()})
+	plugintest.LogInToFleet(t, f)
+}
+
+func TestExplainAndStatusAnswerForEachRowOfStatusOrNameACommandThatDoes(t *testing.T) {
+	g := NewWithT(t)
+	logInToFleetOfAllKinds(t)
+	out, _, err := plugin.ExecuteLine(t, "status -o json")
+	g.Expect(err).NotTo(HaveOccurred())
+	var report struct{ Items []struct{ Kind, Name string } }
+	g.Expect(json.Unmarshal([]byte(out), &report)).To(Succeed())
+
+	// Only an override has no row of its own, so a new kind of this provider needs a place in the fleet.
+	wantedKinds := sets.New("MachineDeployment", "MachinePool")
+	for kind := range kinds.NewScheme().KnownTypes(v1alpha1.GroupVersion) {
+		if item, isList := strings.CutSuffix(kind, "List"); isList && item != "ScheduleOverride" {
+			wantedKinds.Insert(item)
+		}
+	}
+
+	for _, row := range report.Items {
+		item := overview.Item{Kind: row.Kind, Name: row.Name}
+		wantedKinds.Delete(item.Kind)
+		asInAlert := item.Kind + "/" + item.Name
+		for _, line := range []string{"explain " + item.Ref(), "explain " + asInAlert, "status " + item.Ref()} {
+			out, _, err := plugin.ExecuteLine(t, line)
+			if item.Kind == "AetherAddon" {
+				g.Expect(err).To(MatchError(HaveSuffix("run `kubectl describe aetheraddon aether`")), line)
+				continue
+			}
+			if err != nil {
+				_, suggested, found := strings.Cut(err.Error(), "run `kubectl 5spot ")
+				g.Expect(found).To(BeTrue(), "%s: %v", line, err)
+				out, _, err = plugin.ExecuteLine(t, strings.TrimSuffix(suggested, "`"))
+			}
+			g.Expect(out, err).To(ContainSubstring(item.Name), line)
+		}
+	}
+	g.Expect(wantedKinds).To(BeEmpty(), "status has printed no row of these kinds")
+}
+
+func TestOnlyExplainAndStatusRedirectAKindThatTheyDoNotAccept(t *testing.T) {
+	plugintest.LogIn(t, plugintest.Nowhere)
+	for line, want := range map[string]string{
+		"explain aetherinstallation/ci -n team": "explain does not accept the kind AetherInstallation: run `kubectl 5spot explain cluster/ci -n team`",
+		"explain aetherinstallation ci":         "`kubectl 5spot explain cluster/ci`",
+		"status sm/gpu ai/ci":                   "`kubectl 5spot status cluster/ci`",
+		"status Machine/workers-abc":            "`kubectl 5spot explain ma/workers-abc`",
+	} {
+		_, _, err := plugin.ExecuteLine(t, line)
+		NewWithT(t).Expect(err).To(MatchError(HaveSuffix(want)), line)
+	}
+
+	for _, command := range []string{"stop", "pause"} {
+		_, _, err := plugin.ExecuteLine(t, command+" aetherinstallation/ci")
+		NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring("is not a valid argument"), Not(ContainSubstring("cluster/ci")))), command)
 	}
 }
 

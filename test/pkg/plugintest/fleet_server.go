@@ -46,7 +46,7 @@ import (
 )
 
 var servedKinds = map[schema.GroupVersion][]string{
-	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking", "NodeGate", "AetherInstallation"},
+	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking", "NodeGate", "AetherAddon", "AetherInstallation"},
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},

@@ -44,17 +44,24 @@ var (
 	Booking           = v1alpha1.GroupVersion.WithKind("Booking")
 	NodeGate          = v1alpha1.GroupVersion.WithKind("NodeGate")
 
+	// No command accepts these kinds, but status and the alerts print them.
+	AetherAddon        = v1alpha1.GroupVersion.WithKind("AetherAddon")
+	AetherInstallation = v1alpha1.GroupVersion.WithKind("AetherInstallation")
+
 	// Schedules are the kinds that have a schedule.
 	Schedules = []schema.GroupVersionKind{ScheduledMachine, ScheduledPool, SharedSchedule}
 	// Groups are the kinds whose names stand for the schedules of a group of Machines.
 	Groups = []schema.GroupVersionKind{Cluster, MachineDeployment, MachinePool}
 	// All are the kinds that any command accepts.
 	All = slices.Concat(Schedules, []schema.GroupVersionKind{Machine, Node, MachineDeployment, MachinePool, NodeGate, Booking, Cluster})
+	// Printed are the kinds whose names a command or an alert can print.
+	Printed = slices.Concat(All, []schema.GroupVersionKind{AetherAddon, AetherInstallation})
 
 	// ShortNames has the TYPE that messages use for each kind.
 	ShortNames = map[schema.GroupVersionKind]string{
 		ScheduledMachine: "sm", ScheduledPool: "sp", SharedSchedule: "sharedschedule", Machine: "ma", Node: "no",
 		MachineDeployment: "md", MachinePool: "mp", NodeGate: "nodegate", Booking: "booking", Cluster: "cluster",
+		AetherAddon: "aa", AetherInstallation: "ai",
 	}
 )
 

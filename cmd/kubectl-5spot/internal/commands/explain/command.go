@@ -76,7 +76,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 
 	flags, output := selection.AddFlags(f, cmd, kinds.All...), cli.AddOutputFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		s, err := flags.Parse(args)
+		s, err := flags.ParseOrRedirect(cmd, args)
 		if err != nil {
 			return err
 		}
@@ -171,7 +171,7 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 		if o, err = management.Snapshot(false).Get(ctx, ref.Kind, ref.Key()); err == nil { // The user may only be allowed to list gates.
 			answers = []explain.Answer{explain.NodeGate(o.(*v1alpha1.NodeGate))}
 		}
-	case v1alpha1.GroupVersion.WithKind("AetherInstallation"): // Its verdict describes any problem.
+	case kinds.AetherInstallation: // Its verdict describes any problem.
 		answers = []explain.Answer{{Says: fmt.Sprintf("AetherInstallation %s manages Aether in the Cluster.", ref.Name)}}
 	default:
 		return explainMachines(ctx, management, ref)

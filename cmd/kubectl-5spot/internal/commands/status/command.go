@@ -70,7 +70,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	exitCode := cmd.Flags().Bool("exit-code", false, "Exit with status 2 if there is a problem, if something could not be checked, or if nothing is selected")
 	price := cli.AddPriceFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		s, err := flags.Parse(args)
+		s, err := flags.ParseOrRedirect(cmd, args)
 		if err != nil {
 			return err
 		}
