@@ -7,10 +7,11 @@ metadata:
 rules:
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters], resourceNames: [workload-1], verbs: [book]}
 - {apiGroups: [5spot.finos.org], resources: [bookings], verbs: [get, list, watch, create, update, patch, delete]}
-# The plugins for kubectl and Headlamp read these kinds.
+# The plugins for kubectl and Headlamp read these kinds, and kubectl describe reads the Events.
 - {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets, machines], verbs: [get, list, watch]}
-- {apiGroups: [5spot.finos.org], resources: [scheduledpools, scheduledmachines, sharedschedules, scheduleoverrides], verbs: [get, list, watch]}
-- {apiGroups: [5spot.finos.org], resources: [nodegates, aetheraddons, aetherinstallations], verbs: [list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [scheduledpools, scheduledmachines, sharedschedules, scheduleoverrides, bookings], verbs: [get, list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [nodegates, aetheraddons, aetherinstallations], verbs: [get, list, watch]}
+- {apiGroups: [""], resources: [events], verbs: [list, watch]}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

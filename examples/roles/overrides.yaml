@@ -6,6 +6,8 @@ metadata:
   name: schedule-overrides
 rules:
 - {apiGroups: [5spot.finos.org], resources: [scheduleoverrides], verbs: [get, list, create, update, delete]}
-- {apiGroups: [5spot.finos.org], resources: [scheduledmachines, scheduledpools, sharedschedules], verbs: [get, list]}
-- {apiGroups: [5spot.finos.org], resources: [bookings, nodegates, aetheraddons, aetherinstallations], verbs: [list]}
-- {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets, machines], verbs: [get, list]}
+# The plugins for kubectl and Headlamp read these kinds, and kubectl describe reads the Events.
+- {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets, machines], verbs: [get, list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [scheduledpools, scheduledmachines, sharedschedules, scheduleoverrides, bookings], verbs: [get, list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [nodegates, aetheraddons, aetherinstallations], verbs: [get, list, watch]}
+- {apiGroups: [""], resources: [events], verbs: [list, watch]}

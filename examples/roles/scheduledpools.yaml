@@ -6,7 +6,9 @@ metadata:
   name: scheduledpools
 rules:
 - {apiGroups: [5spot.finos.org], resources: [scheduledpools], verbs: [get, list, watch, create, update, patch, delete]}
-- {apiGroups: [cluster.x-k8s.io], resources: [machinedeployments, machinepools], verbs: [list, patch]}
-- {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinesets, machines], verbs: [get, list]}   # for kubectl 5spot explain
-- {apiGroups: [5spot.finos.org], resources: [sharedschedules, scheduleoverrides], verbs: [get, list]}   # for the forecast of unpause
-- {apiGroups: [5spot.finos.org], resources: [bookings], verbs: [list]}
+- {apiGroups: [cluster.x-k8s.io], resources: [machinedeployments, machinepools], verbs: [patch]}
+# The plugins for kubectl and Headlamp read these kinds, and kubectl describe reads the Events.
+- {apiGroups: [cluster.x-k8s.io], resources: [clusters, machinedeployments, machinepools, machinesets, machines], verbs: [get, list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [scheduledpools, scheduledmachines, sharedschedules, scheduleoverrides, bookings], verbs: [get, list, watch]}
+- {apiGroups: [5spot.finos.org], resources: [nodegates, aetheraddons, aetherinstallations], verbs: [get, list, watch]}
+- {apiGroups: [""], resources: [events], verbs: [list, watch]}

@@ -30,10 +30,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -41,21 +39,7 @@ import (
 // logInWithOverrideRole returns the kubeconfig of a user who has only the Role in examples/roles/overrides.yaml.
 func logInWithOverrideRole(user string) string {
 	GinkgoHelper()
-	example, err := doctest.Read("examples/roles/overrides.yaml")
-	Expect(err).NotTo(HaveOccurred())
-	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(example.Manifests["overrides.yaml"]), role)).To(Succeed())
-	role.Namespace, role.Name = environment.Namespace, user
-	expectations.Create(ctx, env.Client, role)
-	expectations.Create(ctx, env.Client, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: role.Namespace, Name: role.Name},
-		RoleRef:  rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "Role", Name: role.Name},
-		Subjects: []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: user}}})
-	cfg, err := env.Management.ConfigFor(user)
-	Expect(err).NotTo(HaveOccurred())
-	kubeconfig := logIn(user, cfg)
-	// Wait until the RBAC authorizer has seen the new Role.
-	Eventually(func() (string, error) { return kubectl(kubeconfig, "auth", "can-i", "create", "scheduleoverrides") }).Should(Equal("yes\n"))
-	return kubeconfig
+	return logInWithRole(user, exampleRole("overrides.yaml"))
 }
 
 // revoke removes resources from the Role of logInWithOverrideRole.
