@@ -183,7 +183,11 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 // Deprecated: Only Go programs written for an earlier release call it.
 // Use Lookup with [Declaration.LikelyNodeNames].
 func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
-	return k.findByName(ctx, d.input(), func(node *corev1.Node) bool { return isOlderThanMachine(node, d.Machine) })
+	node, known := k.findByName(ctx, d.input(), func(node *corev1.Node) bool { return isOlderThanMachine(node, d.Machine) })
+	if node == nil {
+		return "", known
+	}
+	return node.Name, known
 }
 
 // BlockingPods returns the Pods that keep a Machine's Node from being idle, as namespace/name. The Machine must have a nodeRef.

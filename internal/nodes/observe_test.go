@@ -19,6 +19,7 @@ package nodes
 import (
 	"context"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -26,26 +27,73 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-func TestReconcileReportsAHeldNodeWithoutAProviderID(t *testing.T) {
-	g := NewWithT(t)
-	in := fixtures.Input()
-	in.Object = in.Machine // The Machine of a pool has the conditions itself.
-	in.HoldUntilTainted = true
-	node := fixtures.HeldNode()
-	node.Name = in.Machine.Name
-	node.Spec.ProviderID = ""
-	k := newKeeper(fake.NewClientBuilder().WithObjects(node).Build())
+func TestReconcileNamesANodeWithoutAProviderIDButDoesNotChangeIt(t *testing.T) {
+	type change = func(*decide.Input, *corev1.Node)
+	withHold := func(in *decide.Input, _ *corev1.Node) { in.HoldUntilTainted = true }
+	held := func(_ *decide.Input, node *corev1.Node) { fixtures.AddTaint(node, v1alpha1.PendingTaint, "") }
+	notReady := func(_ *decide.Input, node *corev1.Node) { node.Status.Conditions[0].Status = corev1.ConditionFalse }
+	older := func(_ *decide.Input, node *corev1.Node) {
+		node.CreationTimestamp.Time = fixtures.MachineCreated.Add(-time.Hour)
+	}
+	readyAgain := func(_ *decide.Input, node *corev1.Node) {
+		node.Status.Conditions[0].LastTransitionTime.Time = fixtures.MachineCreated.Add(time.Minute)
+	}
+	otherName := func(_ *decide.Input, node *corev1.Node) { node.Name = "pc-7" }
+	hostName := func(in *decide.Input, node *corev1.Node) {
+		in.Machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineHostName, Address: node.Name}}
+	}
 
-	g.Expect(reconcileAndStore(t, k, in)).To(HaveField("RequeueAfter", time.Minute))
-	g.Expect(conditions.GetMessage(in.Object, v1alpha1.NodeHeldCondition)).To(ContainSubstring("Node worker has no providerID"))
+	for name, row := range map[string]struct {
+		changes              []change
+		isNamed, reportsHold bool
+	}{
+		"Ready":                                {isNamed: true},
+		"Ready, with the name of the host":     {changes: []change{otherName, hostName}, isNamed: true},
+		"Ready, with another name":             {changes: []change{otherName}},
+		"Ready since before the Machine":       {changes: []change{older}},
+		"Ready again on a reused host":         {changes: []change{older, readyAgain}, isNamed: true},
+		"Ready, and has missed the hold":       {changes: []change{withHold}, isNamed: true},
+		"Ready, and held only by its template": {changes: []change{held}, isNamed: true},
+		"not Ready":                            {changes: []change{notReady}},
+		"not Ready, and held":                  {changes: []change{withHold, held, notReady}, isNamed: true, reportsHold: true},
+		"held since before the Machine":        {changes: []change{withHold, held, older}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			in := fixtures.Input()
+			in.Object = in.Machine // The Machine of a pool has the conditions itself.
+			node := fixtures.ReadyNode()
+			node.Name = in.Machine.Name
+			node.Spec.ProviderID = ""
+			for _, change := range row.changes {
+				change(&in, node)
+			}
+			remote := fake.NewClientBuilder().WithObjects(node).Build()
+			version := node.ResourceVersion
+
+			g.Expect(reconcileAndStore(t, newKeeper(remote), in)).To(HaveField("NodeRef", BeNil()))
+			namesNode := func(conditionType string) bool {
+				return strings.Contains(conditions.GetMessage(in.Object, conditionType), "Node "+node.Name+" has no providerID")
+			}
+			g.Expect(conditions.GetReason(in.Object, v1alpha1.NodeTaintedCondition)).To(Equal(v1alpha1.NoNodeYetReason))
+			g.Expect(namesNode(v1alpha1.NodeTaintedCondition)).To(Equal(row.isNamed))
+			g.Expect(decide.ReportsUnlinkedNode(in.Object)).To(Equal(row.isNamed))
+			g.Expect(namesNode(v1alpha1.NodeHeldCondition)).To(Equal(row.reportsHold))
+
+			g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+			g.Expect(node.ResourceVersion).To(Equal(version))
+		})
+	}
 }
 
 func TestReconcileReleasesANodeOnlyIfNoGateIsPending(t *testing.T) {

@@ -174,6 +174,7 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 	tainted := func(status metav1.ConditionStatus, reason, message string) *v1alpha1.ScheduledMachine {
 		return scheduled(condition(v1alpha1.NodeTaintedCondition, status, reason, message))
 	}
+	unlinked := tainted(metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node n has no providerID")
 	for _, row := range []struct {
 		what string
 		is   Situation
@@ -181,6 +182,10 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 	}{
 		{"has no Machine", Situation{ScheduledMachine: tainted(metav1.ConditionUnknown, v1alpha1.NoNodeYetReason, "There is no Machine")},
 			Answer{"There is no Node.", []string{"There is no Machine."}}},
+		{"has no providerID", Situation{ScheduledMachine: unlinked, Machine: machine()},
+			Answer{"No Node is linked to the Machine.", []string{"Node n has no providerID."}}},
+		{"has no providerID, and a Machine that the user may not read", Situation{ScheduledMachine: unlinked},
+			Answer{"No Node is linked to the Machine.", []string{"Node n has no providerID."}}},
 		{"has its taints", Situation{ScheduledMachine: scheduled(), Machine: machine(joined), Node: node("True", both, workload("batch"), dedicated)},
 			Answer{"Node n has 2 of 2 declared taints.", []string{
 				"workload=batch:NoSchedule is present, applied by 5-Spot.", "dedicated=ml:NoExecute is present, applied by 5-Spot."}}},

@@ -47,11 +47,12 @@ func nodeHeld(in decide.Input, o Outcome, r Report, now time.Time) heldChange {
 	wasHeld := conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition)
 	node := o.checkedNode()
 	isHeld := node != nil && taints.IsHeld(node)
+	isUnlinkedAndHeld := in.HoldUntilTainted && o.Last.Unlinked != nil && taints.IsHeld(o.Last.Unlinked)
 	// A Node that the status already refers to may have joined before holdUntilTainted was set.
 	isNewAndNotHeld := r.NeverHeld && !in.IsReported(o.First.Node)
 
 	switch {
-	case isHeld || o.Last.HasUnlinkedNode:
+	case isHeld || isUnlinkedAndHeld:
 		return held(in, holdCause(in, o.Last, r), now)
 	case o.Last.State == decide.Missing:
 		return heldChange{remove: true}

@@ -28,8 +28,9 @@ import (
 const (
 	// holdPollInterval is the requeue delay while a hold can end without a watch event.
 	holdPollInterval = time.Second
-	// heldNodeSearchInterval is needed because the events of a Node without a providerID reach no Machine.
-	heldNodeSearchInterval = time.Minute
+	// unlinkedNodeSearchInterval is needed because the events of a Node without a providerID reach no Machine. The search
+	// reads only the cache.
+	unlinkedNodeSearchInterval = time.Minute
 )
 
 // requeueAfter returns the delay until the report can change without a watch event, or zero.
@@ -37,8 +38,8 @@ func requeueAfter(in decide.Input, o Outcome, r Report, now time.Time) time.Dura
 	delays := []time.Duration{o.Result.RetryAfter, in.RecheckAfter, r.held.untilWarning}
 
 	hasNoNodeName := r.NodeRef == nil && !in.Machine.Status.NodeRef.IsDefined()
-	if in.HoldUntilTainted && hasNoNodeName {
-		delays = append(delays, heldNodeSearchInterval)
+	if hasNoNodeName && o.First.Node == nil {
+		delays = append(delays, unlinkedNodeSearchInterval)
 	}
 
 	if o.Result.Err != nil { // The other delays can be very short, and would defeat the backoff.

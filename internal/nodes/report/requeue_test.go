@@ -42,10 +42,11 @@ func TestOfRequeuesWhenTheReportCanChangeWithoutAnEvent(t *testing.T) {
 		"a backoff ends":                  {func(*decide.Input) {}, report.Outcome{Last: contested, Result: done}, 4 * time.Second},
 		"an error replaces both":          {func(*decide.Input) {}, report.Outcome{First: polled, Last: contested, Result: refused}, 0},
 		"an error keeps the next recheck": {func(in *decide.Input) { in.RecheckAfter = time.Hour }, report.Outcome{Result: refused}, time.Hour},
-		"a held Node is expected":         {func(in *decide.Input) { in.HoldUntilTainted = true }, report.Outcome{Result: done}, time.Minute},
+		"the Machine has no Node yet":     {func(in *decide.Input) { in.Machine.Status.NodeRef.Name = "" }, report.Outcome{Result: done}, time.Minute},
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := fixtures.Input()
+			in.Machine.Status.NodeRef.Name = "a"
 			row.change(&in)
 			NewWithT(t).Expect(report.Of(in, row.outcome, now).RequeueAfter).To(Equal(row.want))
 		})

@@ -49,6 +49,8 @@ func nodeTainted(in decide.Input, o Outcome) *metav1.Condition {
 		return unknown(v1alpha1.NoNodeYetReason, decide.NoNodeMessage+". "+o.Result.Message)
 	case isUnreachable(in, o):
 		return unknown(v1alpha1.ClusterUnreachableReason, o.Result.Message)
+	case d.Unlinked != nil: // [decide.ReportsUnlinkedNode] depends on the status False.
+		return notTainted(v1alpha1.NoNodeYetReason, d.WhyMissing)
 	case d.State == decide.Missing:
 		return unknown(v1alpha1.NoNodeYetReason, d.WhyMissing)
 	case d.State != decide.Settled: // The Node is unchecked, or lacks the changes of the plan.

@@ -53,7 +53,7 @@ func forClosedWindow(s state.Snapshot) Step {
 	case collections.IsUnhealthyAndOwnerRemediated(s.Machine):
 		return deleteOrDefer(s, "a MachineHealthCheck found it unhealthy. "+s.Message)
 	case stage == shutdown.Idle && noNode:
-		return deleteOrDefer(s, "it has no Node, so it runs no Pods. "+s.Message)
+		return deleteOrDefer(s, "no Node is linked to it. "+s.Message)
 	case stage == shutdown.Idle:
 		return deleteOrDefer(s, "its Node is idle. "+s.Message)
 	case s.SearchesForNode(): // This controller gets no event when the Nodes can be read again.

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
+	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -63,7 +64,9 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 	}
 
 	missing := describeMissingNode(b.Snapshot)
-	if outcome.Overdue(measured) != nil && missing != nil {
+	// The Machine's readiness can already quote NodeTainted, for example in a Cluster without a control plane.
+	addsCause := missing != nil && !strings.Contains(message, missing.Message)
+	if outcome.Overdue(measured) != nil && addsCause {
 		message += bullet(missing.Message)
 	}
 	return message
@@ -104,6 +107,8 @@ func describeMissingNode(s state.Snapshot) *status.Problem {
 		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
 	case nodeReason == v1alpha1.ClusterUnreachableReason:
 		return status.NewProblem(nodeReason, "The state of the Node is unknown: check why Cluster "+sm.Spec.ClusterName+" is unreachable")
+	case nodeName == "" && nodedecide.ReportsUnlinkedNode(sm):
+		return problemOf(s, v1alpha1.NodeTaintedCondition)
 	case nodeName == "":
 		return status.NewProblem(v1alpha1.NoNodeYetReason, "The host has not joined the cluster: check the infrastructure provider's logs and the host's bootstrap logs")
 	case nodeReason == v1alpha1.NodeNotReadyReason:

@@ -104,6 +104,18 @@ func TestHintsBlameNoProviderUntilTheControlPlaneIsInitialized(t *testing.T) {
 	g.Expect(faultOfMachine(o, "").Message).To(HavePrefix("The bootstrap provider has created no bootstrap data"))
 }
 
+func TestWithDiagnosticsNamesAnUnlinkedNodeOnce(t *testing.T) {
+	const cause = "Node pc-7 has no providerID"
+	g := NewWithT(t)
+	o := NewSnapshot(schedule.On, Running)
+	conditions.Set(o.ScheduledMachine, newCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, cause))
+	overdue := &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1, Overdue: true}}
+	b := builderFor(o, decide.Step{}, nil)
+
+	g.Expect(b.withDiagnostics("* Waiting", overdue)).To(Equal("* Waiting\n* " + cause))
+	g.Expect(b.withDiagnostics("* "+cause, overdue)).To(Equal("* " + cause))
+}
+
 func TestReplacementAdviceIsOmittedIfTheMachineIsLeavingOrWouldNotReturn(t *testing.T) {
 	for name, o := range map[string]state.Snapshot{
 		"killSwitch is set":        NewSnapshot(schedule.Gone, Running),

@@ -44,10 +44,14 @@ func TestFaultOfMachineNamesTheFirstStepThatFailed(t *testing.T) {
 	const isFalse, isTrue = metav1.ConditionFalse, metav1.ConditionTrue
 	tainted := ofNode(v1alpha1.NodeTaintedCondition, isTrue, v1alpha1.TaintsAppliedReason, "")
 	ready := ofMachine(clusterv1.MachineReadyCondition, isTrue, "")
+	unlinked := func(o *state.Snapshot) {
+		conditions.Set(o.ScheduledMachine, newCondition(v1alpha1.NodeTaintedCondition, isFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
+	}
 	for want, changes := range map[string][]Change{
 		"NotReady: .*no bootstrap data.*no token":  {Provisioning, ofMachine(clusterv1.MachineBootstrapConfigReadyCondition, isFalse, "no token")},
 		"NotReady: .*not provisioned.*no capacity": {Provisioning, ofMachine(clusterv1.MachineInfrastructureReadyCondition, isFalse, "no capacity")},
 		"NoNodeYet: The host has not joined":       {Running},
+		"NoNodeYet: Node pc-7 has no providerID":   {Running, unlinked},
 		"NodeNotReady: Node pc-7 is not Ready":     {Running, ofNode(v1alpha1.NodeTaintedCondition, isFalse, v1alpha1.NodeNotReadyReason, "")},
 		"ClusterUnreachable: .*Cluster workload":   {Running, ofNode(v1alpha1.NodeTaintedCondition, isFalse, v1alpha1.ClusterUnreachableReason, "")},
 		"NotReady: .*DiskPressure":                 {Running, tainted, ofMachine(clusterv1.MachineReadyCondition, isFalse, "DiskPressure")},
