@@ -529,6 +529,13 @@ describe('ClustersPage with a host that the real manager wrote', () => {
     expect(card.Conflicts).toContain('changed it from "batch" to "web"');
   });
 
+  it('names a Node that has joined without a providerID', async () => {
+    const host = loadRecordedHost('pc-asleep');
+    const message = 'Node pc-asleep has no providerID';
+    Object.assign(conditionOf(host, 'NodeTainted') ?? {}, { status: 'False', message });
+    expect((await openCard(host)).Applied).toBe(message);
+  });
+
   it('shows the exceptions in the message of NodeTainted', async () => {
     const host = loadRecordedHost('pc-bootstrap');
     Object.assign(conditionOf(host, 'NodeTainted') ?? {}, { message: 'Skipped: a:NoExecute' });

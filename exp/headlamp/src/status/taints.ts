@@ -45,7 +45,7 @@ export function taintsOfMachine(view: MachineView, machines: Machine[] | undefin
   ];
   return {
     declared,
-    applied: declared.length > 0 ? describeNode(status?.nodeRef?.name, comparison) : [],
+    applied: declared.length > 0 ? describeNode(view.machine, comparison) : [],
     conflicts: conflictsOf(view.machine),
   };
 }
@@ -59,9 +59,13 @@ function comparisonOf({ machine, state }: MachineView): Condition | undefined {
   return hasResult && describesSpec && !mayBeOutdated ? tainted : undefined;
 }
 
-function describeNode(name: string | undefined, comparison: Condition | undefined): string[] {
+function describeNode(machine: MachineView['machine'], comparison?: Condition): string[] {
+  const name = machine.status?.nodeRef?.name;
   if (!name) {
-    return ['No Node'];
+    // Without a Node, the condition is Unknown. If it is False, it names a Node without a providerID.
+    const tainted = conditionOf(machine, 'NodeTainted');
+    const namesUnlinkedNode = tainted?.status === 'False' && tainted.reason === 'NoNodeYet';
+    return namesUnlinkedNode ? compact([tainted.message]) : ['No Node'];
   }
   if (!comparison) {
     return [`Not confirmed on Node ${name}`];
