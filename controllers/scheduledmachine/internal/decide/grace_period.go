@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 )
 
 // forClosedWindow returns the next step for a running Machine whose window has closed.
@@ -42,7 +43,8 @@ import (
 func forClosedWindow(s state.Snapshot) Step {
 	since, _ := s.ShutdownSince()
 	work := currentNodeWork(s)
-	noNode := s.HasNoNode() || s.Node.IsMissing
+	hasUnlinkedNode := nodedecide.ReportsUnlinkedNode(s.ScheduledMachine) // It can run Pods, which the manager does not count.
+	noNode := (s.HasNoNode() || s.Node.IsMissing) && !hasUnlinkedNode
 	hasNoPods := work != nil && ptr.Deref(work.Pods, 1) == 0
 	isIdle := noNode || hasNoPods
 
