@@ -103,6 +103,8 @@ func describeMissingNode(s state.Snapshot) *status.Problem {
 	switch {
 	case state.NeverHadHost(s.Machine) && capi.AwaitsControlPlane(s.Cluster):
 		return describeControlPlaneWait(s)
+	case state.NeverHadHost(s.Machine) && nodedecide.ReportsUnlinkedNode(sm): // Some providers copy the providerID from the Node.
+		return status.NewProblem(v1alpha1.MachineNotReadyReason, conditions.GetMessage(sm, v1alpha1.NodeTaintedCondition))
 	case state.NeverHadHost(s.Machine):
 		return status.NewProblem(v1alpha1.MachineNotReadyReason, "The infrastructure provider has not provisioned a host: check its logs")
 	case nodeReason == v1alpha1.ClusterUnreachableReason:

@@ -50,6 +50,7 @@ func TestFaultOfMachineNamesTheFirstStepThatFailed(t *testing.T) {
 	for want, changes := range map[string][]Change{
 		"NotReady: .*no bootstrap data.*no token":  {Provisioning, ofMachine(clusterv1.MachineBootstrapConfigReadyCondition, isFalse, "no token")},
 		"NotReady: .*not provisioned.*no capacity": {Provisioning, ofMachine(clusterv1.MachineInfrastructureReadyCondition, isFalse, "no capacity")},
+		"NotReady: Node pc-7 has no.*no match":     {Provisioning, unlinked, ofMachine(clusterv1.MachineInfrastructureReadyCondition, isFalse, "no match")},
 		"NoNodeYet: The host has not joined":       {Running},
 		"NoNodeYet: Node pc-7 has no providerID":   {Running, unlinked},
 		"NodeNotReady: Node pc-7 is not Ready":     {Running, ofNode(v1alpha1.NodeTaintedCondition, isFalse, v1alpha1.NodeNotReadyReason, "")},
