@@ -56,6 +56,13 @@ var closings = []closing{{
 	name: "quiet", description: "whose Pods all leave", volumeTimeout: longTimeout,
 	prepare: func(host) {},
 }, {
+	name: "finalizer", description: "whose finished Pod has a finalizer", volumeTimeout: longTimeout,
+	prepare: func(h host) {
+		pod := h.pod("backup")
+		pod.Finalizers = []string{"example.com/stuck"}
+		setPhase(expectations.RunPod(ctx, workload.Client, pod), corev1.PodSucceeded)
+	},
+}, {
 	name: "slow", description: "with a job that ends slowly, and a protected Pod", volumeTimeout: shortTimeout, lostPods: 2,
 	prepare: func(h host) {
 		h.addSlowJob()

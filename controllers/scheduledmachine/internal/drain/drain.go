@@ -67,8 +67,8 @@ type Report struct {
 	Done bool
 	// PodsAreGone and VolumesAreDetached are false if the attempt could not find that out.
 	PodsAreGone, VolumesAreDetached bool
-	// Running names the unfinished Pods that the attempt has found, and that the drain does not skip.
-	Running []string
+	// Running describes the Pods that the attempt has found.
+	Running Running
 	// HasVolumes is true if the attempt has found an attached volume.
 	HasVolumes bool
 	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
@@ -137,7 +137,7 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 
 	evictions := v.helper.EvictPods(ctx, pods)
 	report.PodsAreGone = evictions.DrainCompleted()
-	report.Running = namesOfRunning(pods)
+	report.Running = v.runningAmong(pods)
 	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
 	for failure := range evictions.PodsFailedEviction {
 		if !refusal.MatchString(failure) {
@@ -157,32 +157,6 @@ var refusal = regexp.MustCompile(`violate the pod's disruption budget|more than 
 // and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
 func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
-}
-
-// RunningPods names the unfinished Pods that a drain would evict. isKnown is false unless the Node is Ready, because a host
-// that shuts down also stops its Pods. It is for a host that is being deleted, so it does not wait for its turn.
-func (d *Drainer) RunningPods(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (names []string, isKnown bool) {
-	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
-		pods, err := v.listPods(ctx)
-		if err == nil && noderefutil.IsNodeReady(v.node) {
-			names = namesOfRunning(pods)
-			isKnown = true
-		}
-		return err
-	})
-	return names, isKnown
-}
-
-// namesOfRunning returns the sorted names of the Pods that have not finished, each as NAMESPACE/NAME.
-func namesOfRunning(pods *capidrain.PodDeleteList) []string {
-	var names []string
-	for _, pod := range pods.Pods() {
-		if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
-			names = append(names, client.ObjectKeyFromObject(pod).String())
-		}
-	}
-	slices.Sort(names)
-	return names
 }
 
 // Uncordon removes the cordon that Drain has set. It leaves any other cordon in place.

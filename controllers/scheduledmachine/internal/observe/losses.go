@@ -95,9 +95,9 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	hasHost := hasLeftPods && s.Machine != nil && s.Machine.UID == deletion.Machine.UID
 	canReadPods := o.Drainer != nil && s.ClusterStays()
 	if hasHost && canReadPods {
-		running, isKnown := o.Drainer.RunningPods(ctx, s.Cluster, s.Machine)
-		deletion.Running = running
-		deletion.Pods = len(running) > 0 || !isKnown
+		running := o.Drainer.FindRunning(ctx, s.Cluster, s.Machine)
+		deletion.Pods = !running.AllHaveFinished
+		deletion.Running = running.Names
 	}
 	return decide.LossOfShutdown(s, deletion)
 }

@@ -104,3 +104,9 @@ func TestShutdownListsTheRunningPodsWhileAnotherHostUsesAllWorkersOfTheCluster(t
 	})
 	g.Expect(failure).To(HaveField("Message", ContainSubstring("Still running (1): jobs/build.")))
 }
+
+func TestShutdownListsTheRunningPodsOfANodeThatIsNotReady(t *testing.T) {
+	o := NewSnapshot(schedule.Off, waitingForVolumes(clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, corev1.ConditionTrue), After(10*time.Minute))
+	observer, _ := observerOfJob(o, corev1.PodRunning, corev1.ConditionFalse)
+	NewWithT(t).Expect(observer.Shutdown(t.Context(), o).Failure).To(HaveField("Message", ContainSubstring("Still running (1): jobs/build.")))
+}
