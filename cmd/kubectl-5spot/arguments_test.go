@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
@@ -245,11 +246,15 @@ func TestExplainAndStatusAnswerForEachRowOfStatusOrNameACommandThatDoes(t *testi
 	g.Expect(wantedKinds).To(BeEmpty(), "status has printed no row of these kinds")
 }
 
+func TestParseRefsTakesTheShortNameOfAnAetherKindForTheNameOfAnObject(t *testing.T) {
+	NewWithT(t).Expect(selection.ParseRefs([]string{"ai", "aa"}, kinds.All...)).To(HaveExactElements(HaveField("Name", "ai"), HaveField("Name", "aa")))
+}
+
 func TestOnlyExplainAndStatusRedirectAKindThatTheyDoNotAccept(t *testing.T) {
 	plugintest.LogIn(t, plugintest.Nowhere)
 	for line, want := range map[string]string{
 		"explain aetherinstallation/ci -n team": "explain does not accept the kind AetherInstallation: run `kubectl 5spot explain cluster/ci -n team`",
-		"explain aetherinstallation ci":         "`kubectl 5spot explain cluster/ci`",
+		"explain ai/ci --context prod":          "`kubectl 5spot explain cluster/ci --context prod`",
 		"status sm/gpu ai/ci":                   "`kubectl 5spot status cluster/ci`",
 		"status Machine/workers-abc":            "`kubectl 5spot explain ma/workers-abc`",
 	} {

@@ -54,9 +54,11 @@ func commandThatShows(cmd *cobra.Command, ref Ref) string {
 		line = "kubectl 5spot explain " + ref.Argument()
 	}
 
-	namespace := cmd.Flag("namespace")
-	if namespace.Changed {
-		line += " -n " + namespace.Value.String()
+	// The command must read the same namespace of the same cluster.
+	for _, flag := range []struct{ name, prefix string }{{"namespace", " -n "}, {"context", " --context "}, {"kubeconfig", " --kubeconfig "}} {
+		if cmd.Flags().Changed(flag.name) {
+			line += flag.prefix + cmd.Flag(flag.name).Value.String()
+		}
 	}
 	return line
 }
