@@ -25,6 +25,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -48,6 +49,14 @@ func TestReconcileNamesANodeWithoutAProviderIDButDoesNotChangeIt(t *testing.T) {
 	readyAgain := func(_ *decide.Input, node *corev1.Node) {
 		node.Status.Conditions[0].LastTransitionTime.Time = fixtures.MachineCreated.Add(time.Minute)
 	}
+	reportedAfter := func(sinceCreation time.Duration) change {
+		return func(in *decide.Input, _ *corev1.Node) {
+			conditions.Set(in.Object, metav1.Condition{
+				Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoNodeYetReason,
+				LastTransitionTime: metav1.NewTime(fixtures.MachineCreated.Add(sinceCreation)),
+			})
+		}
+	}
 	otherName := func(_ *decide.Input, node *corev1.Node) { node.Name = "pc-7" }
 	hostName := func(in *decide.Input, node *corev1.Node) {
 		in.Machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineHostName, Address: node.Name}}
@@ -65,6 +74,8 @@ func TestReconcileNamesANodeWithoutAProviderIDButDoesNotChangeIt(t *testing.T) {
 		"Ready, and has missed the hold":       {changes: []change{withHold}, isNamed: true},
 		"Ready, and held only by its template": {changes: []change{held}, isNamed: true},
 		"not Ready":                            {changes: []change{notReady}},
+		"no longer Ready":                      {changes: []change{notReady, reportedAfter(time.Minute)}, isNamed: true},
+		"not Ready, and of an earlier Machine": {changes: []change{notReady, reportedAfter(-time.Minute)}},
 		"not Ready, and held":                  {changes: []change{withHold, held, notReady}, isNamed: true, reportsHold: true},
 		"held since before the Machine":        {changes: []change{withHold, held, older}},
 	} {
