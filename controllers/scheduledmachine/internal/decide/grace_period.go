@@ -91,6 +91,8 @@ func describeGracePeriod(s state.Snapshot, since time.Time, work *v1alpha1.NodeW
 	switch {
 	case annotations.HasPaused(s.Machine):
 		waitingFor += ". The Node is not checked while the Machine has the annotation " + clusterv1.PausedAnnotation
+	case nodedecide.ReportsUnlinkedNode(s.ScheduledMachine):
+		waitingFor += ". " + conditions.GetMessage(s.ScheduledMachine, v1alpha1.NodeTaintedCondition)
 	case failure != "":
 		waitingFor += ". " + failure
 	case work != nil:

@@ -65,8 +65,8 @@ func TestNextWithShutdownWhenIdle(t *testing.T) {
 		{"there is no host", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("", "")), DeleteMachine, deletes},
 		{"the host has not joined", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("host://1", "Waiting for a Node with spec.providerID host://1 to exist")), DeleteMachine, deletes},
 		{"the Node has no provider ID", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("", ""), func(o *state.Snapshot) {
-			conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, ""))
-		}), None, waits + "for the Pods on the Node to be counted"},
+			conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
+		}), None, waits + "for the Pods on the Node to be counted. Node pc-7 has no providerID"},
 		{"the status was lost in a move", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("host://1", "")), None, waits + "for the Pods on the Node to be counted"},
 		{"the Node is idle in an open window", NewSnapshot(schedule.On, Running, asked, found(0, since)), RecordShutdown, ""},
 		{"the workload cluster refuses the check", NewSnapshot(schedule.Off, Running, asked, func(o *state.Snapshot) {

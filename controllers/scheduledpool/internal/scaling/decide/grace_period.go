@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -90,7 +91,9 @@ func (o *Observed) describeNodeLookup(end time.Time) string {
 }
 
 func (m Member) isIdle() bool {
-	return capi.HasNoNode(m.Machine) || (m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0)
+	hasUnlinkedNode := nodedecide.ReportsUnlinkedNode(m.Machine) // It can run Pods, which the manager does not count.
+	hasNoNode := capi.HasNoNode(m.Machine) && !hasUnlinkedNode
+	return hasNoNode || (m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0)
 }
 
 // idleShutdown is the next step of shutdownWhenIdle.

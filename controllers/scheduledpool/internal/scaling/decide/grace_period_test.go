@@ -107,6 +107,17 @@ func TestIdleShutdownRemovesAMachineWithoutANodeFirst(t *testing.T) {
 	NewWithT(t).Expect(f.Settle()).To(Equal("2 c:Removing"))
 }
 
+func TestIdleShutdownGivesANodeWithoutAProviderIDItsGracePeriod(t *testing.T) {
+	g := NewWithT(t)
+	f := ClosingPool(2)
+	f.Machines[2].Status.NodeRef.Name = ""
+	conditions.Set(&f.Machines[2], metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoNodeYetReason})
+	g.Expect(f.Settle()).To(And(HavePrefix("3"), ContainSubstring("c:Closing")))
+
+	f.Now = Noon.Add(time.Hour)
+	g.Expect(f.Settle()).To(And(HavePrefix("2"), ContainSubstring("c:Removing")))
+}
+
 func TestIdleShutdownChoosesAnUnreadyNodeBeforeIdleOnes(t *testing.T) {
 	for status, reason := range map[metav1.ConditionStatus]string{
 		metav1.ConditionFalse: clusterv1.MachineNodeNotReadyReason, metav1.ConditionUnknown: clusterv1.MachineNodeReadyUnknownReason,
