@@ -78,6 +78,7 @@ func TestCommandsRejectUnknownAndInvalidNames(t *testing.T) {
 		"explain sm/ip-10-0-42-17":      "there is no ScheduledMachine ip-10-0-42-17 in namespace default: ",
 		"explain machine/ip-10-0-42-17": "there is no Machine ip-10-0-42-17 in namespace default that 5-Spot manages: ",
 		"explain node/batch-worker":     "there is no Node batch-worker in namespace default that 5-Spot manages: ",
+		"explain no/batch-worker":       "there is no Node batch-worker in namespace default that 5-Spot manages: list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n. If the Node has no providerID, name its Machine instead, as in `kubectl 5spot explain ma/batch-worker`",
 		"explain pod/a":                 `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine, sp/NAME for a ScheduledPool, sharedschedule/NAME for a SharedSchedule, ma/NAME for a Machine, no/NAME for a Node`,
 		"explain sm/a/b":                `"sm/a/b" is not a valid argument`,
 		"explain 50%":                   `"50%" is not a valid argument`,

@@ -289,8 +289,12 @@ func findSituations(ctx context.Context, management live.Reader, ref selection.R
 	if ref.Kind.Empty() {
 		subject = fmt.Sprintf("ScheduledMachine %s in namespace %s, and no Machine or Node of that name", key.Name, namespace)
 	}
-	return nil, live.NotFoundError(fmt.Sprintf("there is no %s that 5-Spot manages: "+
-		"list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n", subject))
+
+	remedy := "list them with `kubectl get scheduledmachines --all-namespaces` and `kubectl 5spot nodes --all-namespaces`, or select another namespace with -n"
+	if ref.Kind == kinds.Node {
+		remedy += ". If the Node has no providerID, name its Machine instead, as in `kubectl 5spot explain ma/" + key.Name + "`"
+	}
+	return nil, live.NotFoundError(fmt.Sprintf("there is no %s that 5-Spot manages: %s", subject, remedy))
 }
 
 // firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.
