@@ -25,11 +25,10 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	authorizationv1 "k8s.io/api/authorization/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
-	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/capi"
 )
 
@@ -64,27 +63,17 @@ var _ = It("The API server accepts all examples and documented manifests, except
 	Expect(tried).To(BeNumerically(">", 5))
 })
 
-// documentedRole reads a Role from examples/roles.
-func documentedRole(file string) *rbacv1.Role {
-	GinkgoHelper()
-	example, err := doctest.Read("examples/roles/" + file)
-	Expect(err).NotTo(HaveOccurred())
-	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(example.Manifests[file]), role)).To(Succeed())
-	return role
-}
-
 var _ = It("The documented Role for pools is enough to create a ScheduledPool", func(ctx context.Context) {
 	example, err := doctest.Read("examples/scheduledpool-ci.yaml")
 	Expect(err).NotTo(HaveOccurred())
 	schedule := parse(example.Manifests["scheduledpool-ci.yaml"])
 	schedule.SetNamespace("default")
-	team := user(ctx, "pool-team", documentedRole("scheduledpools.yaml").Rules...)
+	team := user(ctx, "pool-team", expectations.ExampleRole("scheduledpools.yaml").Rules...)
 	Expect(try(ctx, team, schedule)).To(Succeed())
 })
 
 var _ = It("The documented Role is enough for a ScheduledMachine with inline specs, and for one from templates", func(ctx context.Context) {
-	role := documentedRole("scheduledmachines.yaml")
+	role := expectations.ExampleRole("scheduledmachines.yaml")
 	inline, err := doctest.Read("docs/kind.md")
 	Expect(err).NotTo(HaveOccurred())
 	team := user(ctx, "team", role.Rules...)

@@ -135,15 +135,7 @@ func (h host) volume() string { return "disk-of-" + string(h) }
 
 func (h host) attachVolume() {
 	GinkgoHelper()
-	h.setVolumes(corev1.AttachedVolume{Name: corev1.UniqueVolumeName(h.volume())})
-}
-
-func (h host) setVolumes(volumes ...corev1.AttachedVolume) {
-	GinkgoHelper()
-	node := expectations.Get(ctx, workload.Client, expectations.NewNode(string(h)))(Default)
-	patch := client.MergeFrom(node.DeepCopy())
-	node.Status.VolumesAttached = volumes
-	Expect(workload.Client.Status().Patch(ctx, node, patch)).To(Succeed())
+	expectations.SetVolumes(ctx, workload.Client, string(h), corev1.AttachedVolume{Name: corev1.UniqueVolumeName(h.volume())})
 }
 
 // waitsForVolumes reports whether the drain by Cluster API or by the manager has ended.

@@ -110,7 +110,7 @@ func addJobWithVolume(h host) {
 
 func finishJobWithVolume(h host) {
 	h.finishSlowJob()
-	h.setVolumes()
+	expectations.SetVolumes(ctx, workload.Client, string(h))
 }
 
 func (c closing) hostIn(cluster string) host { return host(cluster + "-" + c.name) }

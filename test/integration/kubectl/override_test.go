@@ -39,7 +39,7 @@ import (
 // logInWithOverrideRole returns the kubeconfig of a user who has only the Role in examples/roles/overrides.yaml.
 func logInWithOverrideRole(user string) string {
 	GinkgoHelper()
-	return logInWithRole(user, exampleRole("overrides.yaml"))
+	return logInWithRole(user, expectations.ExampleRole("overrides.yaml"))
 }
 
 // revoke removes resources from the Role of logInWithOverrideRole.

@@ -31,25 +31,13 @@ import (
 	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
-
-// exampleRole reads the first object of a file in examples/roles.
-func exampleRole(file string) *rbacv1.Role {
-	GinkgoHelper()
-	example, err := doctest.Read("examples/roles/" + file)
-	Expect(err).NotTo(HaveOccurred())
-	role := &rbacv1.Role{}
-	Expect(yaml.UnmarshalStrict([]byte(example.Manifests[file]), role)).To(Succeed())
-	return role
-}
 
 // logInWithRole returns the kubeconfig of a user who has only a copy of the Role, which gets the user's name.
 func logInWithRole(user string, role *rbacv1.Role) string {
@@ -141,7 +129,7 @@ var _ = It("Each example Role for teams can run the commands that find the cause
 	files, err := os.ReadDir(filepath.Join(root, "examples", "roles"))
 	Expect(err).NotTo(HaveOccurred())
 	for _, file := range files {
-		role := exampleRole(file.Name())
+		role := expectations.ExampleRole(file.Name())
 		if role.Kind == "ClusterRole" { // It is for the manager.
 			continue
 		}

@@ -66,21 +66,13 @@ func lendHostWithVolume(name string) *lentHost {
 	GinkgoHelper()
 	const volume = "scratch-disk"
 	h := lendHost(name)
-	h.setVolumes(corev1.AttachedVolume{Name: volume})
+	expectations.SetVolumes(ctx, workload.Client, name, corev1.AttachedVolume{Name: volume})
 	h.obstacle = volume
 	return h
 }
 
 func (h *lentHost) node(g Gomega) *corev1.Node {
 	return expectations.Get(ctx, workload.Client, expectations.NewNode(h.Name))(g)
-}
-
-func (h *lentHost) setVolumes(volumes ...corev1.AttachedVolume) {
-	GinkgoHelper()
-	node := h.node(Default)
-	patch := client.MergeFrom(node.DeepCopy())
-	node.Status.VolumesAttached = volumes
-	Expect(workload.Client.Status().Patch(ctx, node, patch)).To(Succeed())
 }
 
 func (h *lentHost) setSchedule(hours v1alpha1.Schedule) {
@@ -155,7 +147,7 @@ func changeVersionDuringDrains(prefix, from, to string) {
 
 	By("finishing drains")
 	detaching.expectMachineKept()
-	detaching.setVolumes()
+	expectations.SetVolumes(ctx, workload.Client, detaching.Name)
 	evicting.expectMachineKept()
 	pod := expectations.NewPod(evicting.Name, evicting.Name)
 	expectations.Delete(ctx, workload.Client, &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name}})

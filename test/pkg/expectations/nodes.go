@@ -138,3 +138,12 @@ func InstallAether(ctx context.Context, c client.Client) {
 		Expect(c.Create(ctx, object)).To(Succeed(), object.GetName())
 	}
 }
+
+// SetVolumes replaces the attached volumes in the status of a Node.
+func SetVolumes(ctx context.Context, c client.Client, name string, volumes ...corev1.AttachedVolume) {
+	GinkgoHelper()
+	node := Get(ctx, c, NewNode(name))(Default)
+	patch := client.MergeFrom(node.DeepCopy())
+	node.Status.VolumesAttached = volumes
+	Expect(c.Status().Patch(ctx, node, patch)).To(Succeed())
+}
