@@ -115,11 +115,9 @@ func LossOf(p Policy, m *clusterv1.Machine, r Remains, running []string) Loss {
 		return message
 	}
 
-	return Loss{
-		Failure:      status.NewFailedWindow(r.WaitsEndedAt, reasons[0], describe(listEndInStatus)),
-		Reasons:      reasons,
-		eventMessage: describe(listEndInEvent),
-	}
+	loss := NewLoss(r.WaitsEndedAt, describe(listEndInStatus), reasons...)
+	loss.eventMessage = describe(listEndInEvent)
+	return loss
 }
 
 // The list of Pods ends within this many bytes of a message.
