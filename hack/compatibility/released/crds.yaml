@@ -2699,7 +2699,7 @@ spec:
                 description: |-
                   nodeDrainTimeout limits how long the Node is drained, and is copied to the Machine. It is a
                   duration of at most 24h, such as 30s, 5m or 1h30m. With 0s, the drain times out immediately. Defaults to
-                  5m.
+                  5m. If the manager drains the Node, Pods that are still stopping then also get nodeVolumeDetachTimeout.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:
