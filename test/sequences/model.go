@@ -72,7 +72,7 @@ func (s *Sequence) Run(t *testing.T) (trace Trace, err error) {
 		for i, a := range s.Actions {
 			for due := m.nextTimer(a.Now); err == nil && due.Before(a.Now); due = m.nextTimer(a.Now) {
 				timer := Action{Setup: m.setup}
-				timer.Now = due
+				timer.Now = due.UTC() // A time from an object is in the local zone, and the checks read its hour.
 				err = m.perform(ctx, timer)
 			}
 			nextIsSoon := i+1 < len(s.Actions) && s.Actions[i+1].Now.Sub(a.Now) < time.Minute
