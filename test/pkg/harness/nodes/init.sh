@@ -1,6 +1,8 @@
 # The init process of a node. It mounts the node's files at their usual paths and starts its daemons. ROOT is the
 # node's directory on the host, BIN holds the Kubernetes binaries, and RUNTIME optionally holds another containerd.
 set -euo pipefail
+# containerd must not inherit a strict umask, or containers that run as another user cannot read their files.
+umask 022
 
 # Bind the host directories first, because the mounts below may hide them.
 mount -t tmpfs -o mode=0755 tmpfs /mnt
