@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // inclusiveRange is a range of days or hours that can wrap around.
@@ -43,7 +44,7 @@ func (r inclusiveRange) contains(n int) bool {
 // a holiday closes the whole day, and only the first early close of a date counts.
 func TestConvertCalendarKeepsActiveHours(t *testing.T) {
 	g, random := NewWithT(t), rand.New(rand.NewPCG(5, 5))
-	zone, err := time.LoadLocation("America/New_York")
+	zone, err := timezone.Load("America/New_York")
 	g.Expect(err).NotTo(HaveOccurred())
 	names := []string{"sun", "mon", "tue", "wed", "thu", "fri", "sat"}
 	weeksWithDST := []time.Time{time.Date(2026, 3, 5, 0, 0, 0, 0, zone), time.Date(2026, 10, 29, 0, 0, 0, 0, zone)}

@@ -23,6 +23,7 @@ import (
 	"sort"
 	"strings"
 	"time"
+	_ "time/tzdata" // ics.WindowsTimezoneToIANA reads the system's time zones, and Windows has none.
 
 	ics "github.com/arran4/golang-ical"
 
@@ -59,12 +60,13 @@ func (z *zone) instant(local time.Time) time.Time {
 
 // loadZone returns the time zone for an IANA name, or for a Windows name as used by Outlook.
 func loadZone(name string) (*zone, error) {
-	location := ics.WindowsTimezoneToIANA(name)
-	if location == nil {
-		var err error
-		if location, err = timezone.Load(name); err != nil || name == "" || name == "Local" {
-			return nil, fmt.Errorf("unknown time zone %.64q: use a time zone such as Europe/Berlin", name)
-		}
+	if windows := ics.WindowsTimezoneToIANA(name); windows != nil {
+		name = windows.String()
+	}
+
+	location, err := timezone.Load(name)
+	if err != nil || name == "" || name == "Local" {
+		return nil, fmt.Errorf("unknown time zone %.64q: use a time zone such as Europe/Berlin", name)
 	}
 	return &zone{name: location.String(), offsetAt: func(instant time.Time) time.Duration {
 		_, offset := instant.In(location).Zone()
