@@ -30,6 +30,7 @@ import (
 	runtimeapi "k8s.io/cri-api/pkg/apis/runtime/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/internal/criconfig"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 // fake is a container runtime that answers CRI requests with fixed data.
@@ -132,7 +133,7 @@ func TestAskQueriesTheRuntimeThatRunsTheAgent(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			runDir := t.TempDir()
+			runDir := workdir.ForSockets(t)
 			for socket, runtime := range row.run {
 				runtime.serve(t, runDir, socket)
 			}
@@ -149,7 +150,7 @@ func TestAskQueriesTheRuntimeThatRunsTheAgent(t *testing.T) {
 
 func TestAskTimesOutOnUnresponsiveRuntime(t *testing.T) {
 	g := NewWithT(t)
-	runDir := t.TempDir()
+	runDir := workdir.ForSockets(t)
 	listen(t, runDir, "containerd/containerd.sock")
 	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
 	defer cancel()
@@ -163,7 +164,7 @@ func TestUnattachedPodsNamesOnlyRunningPodsThatNeedTheAgent(t *testing.T) {
 	}
 	stopped := sandbox("shop", "stopped")
 	stopped.State = runtimeapi.PodSandboxState_SANDBOX_NOTREADY
-	runDir := t.TempDir()
+	runDir := workdir.ForSockets(t)
 	fake{pod: "ours", sandboxes: []*runtimeapi.PodSandbox{
 		sandbox("shop", "web"), sandbox("shop", "db"), sandbox("shop", "attached"), sandbox("shop", "host"), sandbox("aether-system", "guard"), stopped,
 	}}.serve(t, runDir, "containerd.sock")

@@ -26,6 +26,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 func haveCode(code uint) OmegaMatcher {
@@ -40,7 +41,7 @@ func haveCode(code uint) OmegaMatcher {
 
 func TestServerTracksAttachments(t *testing.T) {
 	t.Run("CHECK after a good ADD succeeds, also after a restart", func(t *testing.T) {
-		g, dir := NewWithT(t), t.TempDir()
+		g, dir := NewWithT(t), workdir.ForSockets(t)
 		a := startServer(t, dir)
 		pod := attachment(t, "a")
 		g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))
@@ -55,7 +56,7 @@ func TestServerTracksAttachments(t *testing.T) {
 	t.Run("DEL succeeds if repeated or if the attachment is unknown", func(t *testing.T) {
 		g := NewWithT(t)
 		seen := &observed{}
-		a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+		a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Observe = seen.observe })
 		pod := attachment(t, "a")
 		g.Expect(a.call(socket.Add, pod)).To(Succeed())
 		withoutSandbox := pod
@@ -68,7 +69,7 @@ func TestServerTracksAttachments(t *testing.T) {
 	})
 	t.Run("GC removes attachments without a Pod, only in its own network", func(t *testing.T) {
 		g := NewWithT(t)
-		a := startServer(t, t.TempDir())
+		a := startServer(t, workdir.ForSockets(t))
 		listed, stale, other := attachment(t, "listed"), attachment(t, "stale"), attachment(t, "other")
 		other.Network = "storage"
 		second := listed
@@ -100,7 +101,7 @@ func (c *failingNetwork) Detach(_ context.Context, a socket.Attachment) error {
 func TestFailedAddIsNotRecordedButDelStillDetaches(t *testing.T) {
 	g := NewWithT(t)
 	network := &failingNetwork{}
-	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = network })
+	a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Network = network })
 	pod := attachment(t, "a")
 	g.Expect(a.call(socket.Add, pod)).To(And(haveCode(types.ErrInternal), MatchError("no room")))
 	g.Expect(a.call(socket.Check, pod)).To(haveCode(types.ErrUnknownContainer))
@@ -121,7 +122,7 @@ func (c *countingNetwork) Attach(context.Context, socket.Attachment) error {
 func TestServerAttachesOnceIfTheRuntimeHasLoadedTwoEntries(t *testing.T) {
 	g := NewWithT(t)
 	network := &countingNetwork{}
-	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = network })
+	a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Network = network })
 	pod := attachment(t, "a")
 	g.Expect(a.call(socket.Add, pod)).To(Succeed())
 	g.Expect(a.call(socket.Add, pod)).To(Succeed())

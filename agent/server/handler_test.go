@@ -30,6 +30,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -57,7 +58,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			seen := &observed{}
-			a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+			a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Observe = seen.observe })
 			conn := dial(t, a.Socket)
 			_, _ = io.WriteString(conn, row.sent)
 			answer := make([]byte, 4096)
@@ -72,7 +73,7 @@ func TestServerRejectsMalformedRequests(t *testing.T) {
 
 func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 	g := NewWithT(t)
-	a := startServer(t, t.TempDir())
+	a := startServer(t, workdir.ForSockets(t))
 	pod := attachment(t, "a")
 	// Open more connections than the server handles at once. Half never send a request, and half never read the response.
 	for range maxConcurrentCalls + 10 {
@@ -85,7 +86,7 @@ func TestServerIsNotBlockedByStalledClients(t *testing.T) {
 func TestServerHandlesConcurrentAdds(t *testing.T) {
 	g := NewWithT(t)
 	seen := &observed{}
-	a := startServer(t, t.TempDir(), func(s *Server) { s.Observe = seen.observe })
+	a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Observe = seen.observe })
 	const pods = 100
 	errs := make([]error, pods)
 	var group sync.WaitGroup

@@ -26,12 +26,13 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 func TestListenCreatesSocketWithMode0600(t *testing.T) {
 	g := NewWithT(t)
-	path := filepath.Join(t.TempDir(), "cni.sock")
+	path := filepath.Join(workdir.ForSockets(t), "cni.sock")
 	listener, err := listen(t.Context(), path)
 	g.Expect(err).NotTo(HaveOccurred())
 	defer func() { _ = listener.Close() }()
@@ -42,7 +43,7 @@ func TestListenCreatesSocketWithMode0600(t *testing.T) {
 
 // No request may fail during the handover, because Pods keep starting during a rolling update.
 func TestServerWaitsForThePreviousAgent(t *testing.T) {
-	g, dir := NewWithT(t), filepath.Join(t.TempDir(), "run", "aether") // The first agent creates these directories.
+	g, dir := NewWithT(t), filepath.Join(workdir.ForSockets(t), "run", "aether") // The first agent creates these directories.
 	serves, pod := startServer(t, dir), attachment(t, "a")
 	g.Expect(serves.call(socket.Add, pod)).To(Succeed())
 	waiting := func() *agent {
@@ -67,7 +68,7 @@ func TestServerWaitsForThePreviousAgent(t *testing.T) {
 }
 
 func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
+	g, dir := NewWithT(t), workdir.ForSockets(t)
 	killed := newAgent(t, dir)
 	child, err := process.Start(t.Context(), process.Spec{
 		Name: "agent", Path: "/proc/self/exe", Env: inRole("agent that hangs in each ADD", killed.Socket), LogDir: t.TempDir(),
@@ -93,7 +94,7 @@ func TestServerRecoversFromBeingKilledDuringARequest(t *testing.T) {
 func TestServerFinishesRequestsDuringShutdown(t *testing.T) {
 	g := NewWithT(t)
 	slow := &slow{begun: make(chan struct{}), proceed: make(chan struct{})}
-	a := startServer(t, t.TempDir(), func(s *Server) { s.Network = slow })
+	a := startServer(t, workdir.ForSockets(t), func(s *Server) { s.Network = slow })
 	answer, stopped := make(chan error, 1), make(chan error, 1)
 	go func() { answer <- a.call(socket.Add, attachment(t, "a")) }()
 	<-slow.begun
@@ -117,7 +118,7 @@ func dial(t *testing.T, path string) net.Conn {
 }
 
 func TestServingIsTrueOnlyForTheHolderOfTheLock(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
+	g, dir := NewWithT(t), workdir.ForSockets(t)
 	first := startServer(t, dir)
 	second := newAgent(t, dir).run()
 	g.Eventually(second.log.String, timeouts.Unit).Should(ContainSubstring("waiting for it to exit"))

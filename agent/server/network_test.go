@@ -25,6 +25,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 func TestVerifyRequiresValidPrevResult(t *testing.T) {
@@ -87,7 +88,7 @@ func TestServerAttachesPodsOfSupportedCNIs(t *testing.T) {
 	} {
 		t.Run(row.cni, func(t *testing.T) {
 			g := NewWithT(t)
-			a, pod := startServer(t, t.TempDir()), attachment(t, "a")
+			a, pod := startServer(t, workdir.ForSockets(t)), attachment(t, "a")
 			result := strings.ReplaceAll(row.result, "/var/run/netns/a", pod.Netns)
 			pod.Config = fmt.Appendf(nil, `{"cniVersion":%q,"name":"pods","type":"aether-cni","prevResult":%s}`, row.version, result)
 			for _, command := range []string{socket.Add, socket.Check, socket.Del} {

@@ -27,12 +27,13 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 func TestStoreRemovesCorruptRecords(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
+	g, dir := NewWithT(t), workdir.ForSockets(t)
 	a := startServer(t, dir)
 	good, torn := attachment(t, "good"), attachment(t, "torn")
 	g.Expect(a.call(socket.Add, good)).To(Succeed())

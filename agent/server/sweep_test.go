@@ -26,6 +26,7 @@ import (
 	testclock "k8s.io/utils/clock/testing"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -33,7 +34,7 @@ import (
 const otherPodNetns = "cni-0d8a4a3c-6f0e-4c3b-9a53-0f3a1f6f2b11"
 
 func TestSweepRunsAtStartupAndPeriodically(t *testing.T) {
-	g, dir := NewWithT(t), t.TempDir()
+	g, dir := NewWithT(t), workdir.ForSockets(t)
 	a := startServer(t, dir)
 	early, late, unseen := attachment(t, "early"), attachment(t, "late"), attachment(t, "unseen")
 	for _, pod := range []socket.Attachment{early, late, unseen} {

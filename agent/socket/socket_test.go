@@ -32,6 +32,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 var status = socket.Request{Command: socket.Status}
@@ -39,7 +40,7 @@ var status = socket.Request{Command: socket.Status}
 // listen answers each connection with serve, until the test ends.
 func listen(t *testing.T, serve func(*net.UnixConn)) string {
 	t.Helper()
-	path := filepath.Join(t.TempDir(), "cni.sock")
+	path := filepath.Join(workdir.ForSockets(t), "cni.sock")
 	listener, err := net.Listen("unix", path)
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +82,7 @@ func TestCallSendsRequestAndReturnsResponse(t *testing.T) {
 }
 
 func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
-	stale := filepath.Join(t.TempDir(), "cni.sock")
+	stale := filepath.Join(workdir.ForSockets(t), "cni.sock")
 	listener, err := net.ListenUnix("unix", &net.UnixAddr{Name: stale})
 	if err != nil {
 		t.Fatal(err)
@@ -93,7 +94,7 @@ func TestCallDescribesWhyTheAgentIsUnreachable(t *testing.T) {
 		name, path string
 		why        OmegaMatcher
 	}{
-		{"no socket", filepath.Join(t.TempDir(), "cni.sock"), And(MatchError(fs.ErrNotExist), MatchError(ContainSubstring("no agent has started")))},
+		{"no socket", filepath.Join(workdir.ForSockets(t), "cni.sock"), And(MatchError(fs.ErrNotExist), MatchError(ContainSubstring("no agent has started")))},
 		{"a socket file that a killed agent left", stale, And(MatchError(syscall.ECONNREFUSED), MatchError(ContainSubstring("the agent has exited")))},
 		{"an agent that hangs", listen(t, func(*net.UnixConn) { <-t.Context().Done() }), And(MatchError(context.DeadlineExceeded), MatchError(ContainSubstring("did not respond in time")))},
 		{"the agent exits before reading", listen(t, func(*net.UnixConn) {}), MatchError(ContainSubstring("exited while handling the request"))},

@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 // old is a plugin that supports only CNI versions before 1.0. Only running it reveals that.
@@ -114,9 +115,7 @@ func startAgent(t *testing.T) *plugin {
 	p.Expect(err).NotTo(HaveOccurred())
 	p.flannel, err = binaries.EnsureFlannel(t.Context(), os.Stderr)
 	p.Expect(err).NotTo(HaveOccurred())
-	p.dir, err = os.MkdirTemp("", "crio") // Avoid t.TempDir, because a socket path must be short.
-	p.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { p.Expect(os.RemoveAll(p.dir)).To(Succeed()) })
+	p.dir = workdir.ForSockets(t)
 
 	cni := &server.Server{Socket: filepath.Join(p.dir, "cni.sock"), Dir: filepath.Join(p.dir, "attachments"), Network: p}
 	p.run(cni.Run)

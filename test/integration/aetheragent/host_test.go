@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 const (
@@ -59,7 +60,7 @@ type host struct {
 // newHost prepares an agent on a Node. It creates a Ready Pod, its token, and a CNI configuration with the plugin.
 func newHost(ctx context.Context, node *corev1.Node) *host {
 	GinkgoHelper()
-	dir := GinkgoT().TempDir()
+	dir := workdir.ForSockets(GinkgoT())
 	port, err := ports.Reserve()
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() error { return ports.Release(port) })

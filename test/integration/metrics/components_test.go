@@ -140,7 +140,7 @@ func startAgent() {
 	dir := folder("agent")
 	conflists := dir.Path("net.d")
 	Expect(os.Mkdir(conflists, 0o755)).To(Succeed())
-	node.conflist, node.socket = filepath.Join(conflists, "10-n.conflist"), dir.Path("run", "cni.sock")
+	node.conflist, node.socket = filepath.Join(conflists, "10-n.conflist"), filepath.Join(workdir.ForSockets(GinkgoT()), "cni.sock")
 	configure(chained)
 
 	addNode(served, corev1.Taint{Key: gate.TaintKey, Effect: gate.TaintEffect})

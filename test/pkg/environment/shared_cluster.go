@@ -104,7 +104,7 @@ func (e *Environment) join(ctx context.Context, shared clusterResponse) error {
 // Host serves shared management clusters to other test processes, and starts each cluster on its first request.
 // Pass the returned socket path to those processes in HostVariable.
 func Host(ctx context.Context, out io.Writer) (socket string, stop func() error, err error) {
-	work, err := workdir.New("host")
+	work, err := workdir.NewForSockets()
 	if err != nil {
 		return "", nil, err
 	}

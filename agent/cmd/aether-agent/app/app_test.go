@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
@@ -45,7 +46,7 @@ func TestAgentFailsOnlyIfProbePortIsInUse(t *testing.T) {
 	taken := other.Addr().String()
 	var lines []string
 	a := &Agent{
-		Config: &rest.Config{Host: taken}, Node: "a", Pod: "a", Socket: filepath.Join(t.TempDir(), "cni.sock"),
+		Config: &rest.Config{Host: taken}, Node: "a", Pod: "a", Socket: filepath.Join(workdir.ForSockets(t), "cni.sock"),
 		HealthAddress: taken, MetricsAddress: taken, Log: funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{}),
 	}
 	g.Expect(a.Run(t.Context())).To(MatchError(ContainSubstring("address already in use; if another process on the node uses that port, set healthPort")))
@@ -68,7 +69,7 @@ type node struct {
 func newNode(t *testing.T) *node {
 	apiServer := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusServiceUnavailable) }))
 	t.Cleanup(apiServer.Close)
-	dir := t.TempDir()
+	dir := workdir.ForSockets(t)
 	n := &node{NewWithT(t), Agent{
 		Config: &rest.Config{Host: apiServer.URL}, Node: "a", Pod: "a", Reassert: true,
 		Socket: filepath.Join(dir, "cni.sock"), Record: filepath.Join(dir, "attachments"),

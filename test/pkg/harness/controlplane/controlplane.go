@@ -98,6 +98,7 @@ type ControlPlane struct {
 	probe     *http.Client
 	audit     *auditLog
 	egress    *http.Server
+	sockets   *workdir.Dir
 	apiServer apiServer
 	// others are the processes that are clients of the API server.
 	others []*process.Process
@@ -219,6 +220,9 @@ func (cp *ControlPlane) Stop() error {
 		}
 		if cp.egress != nil {
 			errs = append(errs, cp.egress.Close())
+		}
+		if cp.sockets != nil {
+			errs = append(errs, cp.sockets.Close())
 		}
 		if cp.probe != nil {
 			cp.probe.CloseIdleConnections()

@@ -24,13 +24,18 @@ import (
 	"net"
 	"net/http"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 )
 
 // startEgress starts a proxy through which the API server reaches nodes, Pods and Services, and returns the path
 // of the egress selector configuration. Direct routing would not work, because all clusters on this host use the
 // same Pod addresses.
 func (cp *ControlPlane) startEgress() (configFile string, err error) {
-	socket := cp.work.Path("egress.sock")
+	if cp.sockets, err = workdir.NewForSockets(); err != nil {
+		return "", err
+	}
+	socket := cp.sockets.Path("egress.sock")
 	listener, err := net.Listen("unix", socket)
 	if err != nil {
 		return "", fmt.Errorf("starting the proxy to nodes: %w", err)

@@ -42,10 +42,12 @@ type Dir struct {
 }
 
 // New creates a directory whose name contains name, and removes the directories of processes that have exited.
-func New(name string) (*Dir, error) {
-	Sweep()
+func New(name string) (*Dir, error) { return newIn(os.TempDir(), name) }
+
+func newIn(parent, name string) (*Dir, error) {
+	sweep(parent)
 	for range 10 {
-		path, err := os.MkdirTemp("", prefix+name+"-")
+		path, err := os.MkdirTemp(parent, prefix+name+"-")
 		if err != nil {
 			return nil, fmt.Errorf("creating a working directory for %s: %w", name, err)
 		}
@@ -148,8 +150,10 @@ func Own(opened *os.File) error {
 
 // Sweep removes the directories of processes that have exited. It skips directories that are in use or belong to
 // another user.
-func Sweep() {
-	paths, err := filepath.Glob(filepath.Join(os.TempDir(), prefix+"*"))
+func Sweep() { sweep(os.TempDir()) }
+
+func sweep(parent string) {
+	paths, err := filepath.Glob(filepath.Join(parent, prefix+"*"))
 	if err != nil {
 		return
 	}

@@ -17,8 +17,10 @@ limitations under the License.
 package workdir_test
 
 import (
+	"net"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -117,4 +119,16 @@ func TestSweepKeepsTheLogsOfAKilledProcess(t *testing.T) {
 
 	g.Expect(filepath.Join(temp, name)).NotTo(BeADirectory())
 	g.Expect(filepath.Join(artifacts, name, "server.log")).To(BeARegularFile())
+}
+
+func TestForSocketsHasRoomForASocketWithAnyTMPDIR(t *testing.T) {
+	g, short := NewWithT(t), workdir.ForSockets(t)
+	for _, parent := range []string{short, filepath.Join(short, strings.Repeat("long", 30))} {
+		g.Expect(os.MkdirAll(parent, 0o700)).To(Succeed())
+		t.Setenv("TMPDIR", parent)
+
+		listener, err := net.Listen("unix", filepath.Join(workdir.ForSockets(t), strings.Repeat("s", 31)))
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(listener.Close()).To(Succeed())
+	}
 }
