@@ -82,11 +82,11 @@ func stat(t *testing.T, path string) *syscall.Stat_t {
 func TestEditKeepsModeAndOwner(t *testing.T) {
 	g := NewWithT(t)
 	dir, path := newConfDir(t)
-	uid, gid := os.Getuid(), os.Getgid()
-	if uid == 0 {
-		uid, gid = 1234, 2345
+	uid, gid := 1234, 2345
+	if err := os.Chown(path, uid, gid); err != nil {
+		t.Log("the file keeps its owner, because this process may not change it:", err)
+		uid, gid = int(stat(t, path).Uid), int(stat(t, path).Gid)
 	}
-	g.Expect(os.Chown(path, uid, gid)).To(Succeed())
 	g.Expect(os.Chmod(path, 0o462)).To(Succeed())
 	g.Expect(Edit(path, chain)).To(BeTrue())
 	g.Expect(content(t, path)).To(Equal(chained))

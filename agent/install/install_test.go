@@ -24,6 +24,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"testing/synctest"
@@ -310,26 +311,32 @@ func TestUninstallReportsFilesItCannotClean(t *testing.T) {
 
 // A read-only directory, as on GKE, is still cleaned as a previous directory after the user has configured another one.
 func TestUninstallToleratesReadOnlyPreviousDirectory(t *testing.T) {
-	if os.Getuid() != 0 {
-		t.Skip("only root can mount")
-	}
 	n, dir := newNode(t), t.TempDir()
-	done := make(chan error)
-	go func() {
+	var mountErr, err error
+	var thread sync.WaitGroup
+	thread.Go(func() {
 		runtime.LockOSThread() // The thread and its mount namespace end with the goroutine.
-		err := syscall.Unshare(syscall.CLONE_NEWNS)
-		if err == nil {
-			err = syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, "")
-		}
-		if err == nil {
-			err = syscall.Mount("none", dir, "tmpfs", syscall.MS_RDONLY, "")
-		}
-		if err == nil {
+		if mountErr = mountReadOnly(dir); mountErr == nil {
 			err = errors.Join(removeFile(n.Options, filepath.Join(dir, "aether-cni")), n.installStandIn([]agent.Folders{{Bin: dir}}))
 		}
-		done <- err
-	}()
-	n.Expect(<-done).To(Succeed())
+	})
+	thread.Wait()
+
+	if errors.Is(mountErr, os.ErrPermission) {
+		t.Skip("this process may not mount:", mountErr)
+	}
+	n.Expect(errors.Join(mountErr, err)).To(Succeed())
+}
+
+// mountReadOnly mounts an empty, read-only file system that only the calling thread sees.
+func mountReadOnly(dir string) error {
+	if err := syscall.Unshare(syscall.CLONE_NEWNS); err != nil {
+		return err
+	}
+	if err := syscall.Mount("", "/", "", syscall.MS_REC|syscall.MS_PRIVATE, ""); err != nil {
+		return err
+	}
+	return syscall.Mount("none", dir, "tmpfs", syscall.MS_RDONLY, "")
 }
 
 func TestInstallDoesNotDuplicateADropInEntry(t *testing.T) {

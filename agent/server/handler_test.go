@@ -22,9 +22,9 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -101,21 +101,19 @@ func TestServerHandlesConcurrentAdds(t *testing.T) {
 }
 
 func TestServerAcceptsOnlyRootClients(t *testing.T) {
-	if os.Getuid() != 0 {
-		t.Log("only root can start a process as another user")
-		return
-	}
-	g := NewWithT(t)
-	dir, err := os.MkdirTemp("", "aether")
-	g.Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { _ = os.RemoveAll(dir) })
+	g, dir := NewWithT(t), workdir.ForSockets(t)
 	g.Expect(os.Chmod(dir, 0o755)).To(Succeed())
 	a := startServer(t, dir)
-	callAs := func(uid uint32) string {
+	// The caller starts in the socket's directory, and then changes its user. That user may be unable to enter TMPDIR or to
+	// run the test binary.
+	callAs := func(uid int) string {
 		cmd := exec.Command("/proc/self/exe")
-		cmd.Env = inRole("caller", a.Socket)
-		cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: uid, Gid: uid}}
+		cmd.Dir = dir
+		cmd.Env = append(inRole("caller", filepath.Base(a.Socket)), fmt.Sprint("AETHER_TEST_USER=", uid))
 		output, err := cmd.CombinedOutput()
+		if cmd.ProcessState.ExitCode() == cannotChangeUser {
+			t.Skipf("this process may not become user %d: %s", uid, output)
+		}
 		g.Expect(err).NotTo(HaveOccurred(), string(output))
 		return string(output)
 	}

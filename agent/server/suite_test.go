@@ -22,8 +22,10 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -47,9 +49,25 @@ func TestMain(m *testing.M) {
 		s := &Server{Socket: path, Dir: filepath.Join(filepath.Dir(path), "attachments"), Network: hanging{}}
 		fmt.Println(s.Run(context.Background()))
 	case "caller":
+		becomeUser(os.Getenv("AETHER_TEST_USER"))
 		fmt.Println(socket.Call(context.Background(), path, socket.Request{Command: socket.Status}))
 	default:
 		os.Exit(m.Run())
+	}
+}
+
+// cannotChangeUser is the exit code of a helper process that lacks the right to change its user.
+const cannotChangeUser = 77
+
+func becomeUser(id string) {
+	uid, err := strconv.Atoi(id)
+	if err != nil {
+		panic(err)
+	}
+
+	if err := syscall.Setuid(uid); err != nil {
+		fmt.Print(err)
+		os.Exit(cannotChangeUser)
 	}
 }
 

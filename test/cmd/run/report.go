@@ -154,6 +154,9 @@ func (p *progress) handleEvent(e event) {
 			outputs[e.Test] = append(outputs[e.Test], e.Output)
 		}
 	case "pass", "skip":
+		if e.Action == "skip" && e.Test != "" {
+			p.printSkip(e)
+		}
 		if e.Test != "" {
 			delete(p.running[e.Package], e.Test)
 		} else {
@@ -164,6 +167,17 @@ func (p *progress) handleEvent(e event) {
 			p.finish(e)
 		}
 	}
+}
+
+// printSkip names a test that has left itself out. Its last message is the reason.
+func (p *progress) printSkip(e event) {
+	var reason string
+	for _, line := range p.running[e.Package][e.Test] {
+		if messageStart.MatchString(line) {
+			reason = strings.TrimSpace(messageStart.ReplaceAllString(line, ""))
+		}
+	}
+	p.printf("skip\t%s\t%s: %s", e.Package, e.Test, reason)
 }
 
 // finish prints the result of a package and records its failures.
