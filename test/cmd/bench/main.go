@@ -32,6 +32,8 @@ import (
 	"github.com/spf13/pflag"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/nodes"
 )
 
 // benchmark is a scenario that produces one or more rows of the table.
@@ -104,8 +106,8 @@ func run(ctx context.Context, chosen []benchmark) bool {
 	printRow("Benchmark", "Measurement", "Result", "Sample")
 	printRow("---", "---", "---", "---")
 	for i, b := range chosen {
-		if b.root && os.Geteuid() != 0 {
-			printRow("`"+b.name+"`", b.description, "skipped", "Real nodes need root")
+		if b.root && nodes.CheckHost() != nil {
+			printRow("`"+b.name+"`", b.description, "skipped", "Real nodes need root, and a container must be privileged")
 			continue
 		}
 		stopProgress := printProgress(fmt.Sprintf("%d of %d, %s", i+1, len(chosen), b.name))

@@ -18,12 +18,9 @@ package nodes
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
-	"os"
 	"os/exec"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -48,11 +45,8 @@ const cniPlugins = "/usr/lib/cni"
 
 // install installs the missing Debian packages and lists them on out.
 func install(ctx context.Context, out io.Writer) error {
-	if runtime.GOOS != "linux" {
-		return fmt.Errorf("real nodes require Linux, not %s; make demo and make test work without real nodes", runtime.GOOS)
-	}
-	if os.Geteuid() != 0 {
-		return errors.New("real nodes require root to create namespaces and cgroups; run this as root, or use make demo or make test, which work without real nodes")
+	if err := CheckHost(); err != nil {
+		return err
 	}
 	var packages []string
 	for _, r := range requirements {
