@@ -63,6 +63,7 @@ func clusterAPI(g Gomega, admit func(*runtimev1.ExtensionConfig) error, existing
 }
 
 func TestRegisterWaitsForTheServerAndFollowsTheCA(t *testing.T) {
+	t.Setenv("POD_NAMESPACE", "")
 	synctest.Test(t, func(t *testing.T) {
 		g, dir := NewWithT(t), t.TempDir()
 		trust := func(text string) {

@@ -313,6 +313,7 @@ type fixture struct {
 
 // test runs a test in a synctest bubble, with one Cluster that has a Node named "a".
 func test(t *testing.T, run func(*fixture)) {
+	t.Setenv("POD_NAME", "") // The manager does not run in a Pod, even if the test does.
 	synctest.Test(t, func(t *testing.T) {
 		f := &fixture{WithT: NewWithT(t), ctx: logr.NewContext(t.Context(), logr.Discard())}
 		f.server = &apiServer{accepted: make(chan net.Conn), changed: make(chan struct{})}

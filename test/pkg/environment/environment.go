@@ -120,6 +120,9 @@ func Start(ctx context.Context, options Options) (_ *Environment, err error) {
 	if options.Step == nil {
 		options.Step = func(string) {}
 	}
+	if err := resetVariables(); err != nil {
+		return nil, err
+	}
 	e := &Environment{ctx: ctx, options: options, Backend: simulated.New()}
 	defer func() {
 		if err != nil {

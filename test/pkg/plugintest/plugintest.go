@@ -41,7 +41,7 @@ const Nowhere = "http://127.0.0.1:1"
 // LogIn points the plugin's kubeconfig at a server, as its management cluster.
 func LogIn(t *testing.T, server string) {
 	t.Helper()
-	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a}}], current-context: a}`, server)
+	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a, namespace: default}}], current-context: a}`, server)
 	t.Setenv("KUBECONFIG", WriteFile(t, content))
 }
 

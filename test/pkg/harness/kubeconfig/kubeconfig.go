@@ -27,7 +27,8 @@ import (
 )
 
 // FromConfig renders cfg as a self-contained kubeconfig whose cluster, user and context have the given name. It
-// embeds the certificate files that cfg refers to.
+// embeds the certificate files that cfg refers to. The context names its namespace, because kubectl in a Pod would
+// otherwise use the namespace of that Pod.
 func FromConfig(name string, cfg *rest.Config) ([]byte, error) {
 	cfg = rest.CopyConfig(cfg)
 	if err := rest.LoadTLSFiles(cfg); err != nil {
@@ -45,7 +46,7 @@ func FromConfig(name string, cfg *rest.Config) ([]byte, error) {
 			ClientKeyData:         cfg.KeyData,
 			Token:                 cfg.BearerToken,
 		}},
-		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name, AuthInfo: name}},
+		Contexts:       map[string]*clientcmdapi.Context{name: {Cluster: name, AuthInfo: name, Namespace: "default"}},
 		CurrentContext: name,
 	})
 	if err != nil {
