@@ -23,6 +23,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 )
 
 // ParseOrRedirect is like [Flags.Parse]. If the command does not accept the kind of an object, the error names a command
@@ -57,7 +58,7 @@ func commandThatShows(cmd *cobra.Command, ref Ref) string {
 	// The command must read the same namespace of the same cluster.
 	for _, flag := range []struct{ name, prefix string }{{"namespace", " -n "}, {"context", " --context "}, {"kubeconfig", " --kubeconfig "}} {
 		if cmd.Flags().Changed(flag.name) {
-			line += flag.prefix + cmd.Flag(flag.name).Value.String()
+			line += flag.prefix + shell.Quote(cmd.Flag(flag.name).Value.String())
 		}
 	}
 	return line

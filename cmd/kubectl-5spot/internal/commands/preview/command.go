@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -131,7 +132,7 @@ func suggestFilenameFlag(err error, args []string) error {
 	for _, arg := range args {
 		isManifest := slices.Contains([]string{".yaml", ".yml", ".json"}, filepath.Ext(arg))
 		if err != nil && isManifest {
-			return fmt.Errorf("%w\nTo preview a file, run `kubectl 5spot preview -f %s`", err, arg)
+			return fmt.Errorf("%w\nTo preview a file, run `kubectl 5spot preview -f %s`", err, shell.Quote(arg))
 		}
 	}
 	return err
