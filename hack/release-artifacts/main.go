@@ -26,6 +26,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"al.essio.dev/pkg/shellescape"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
 	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
@@ -80,7 +82,8 @@ func addToRepository(ctx context.Context, repository string, o release.Options) 
 	if err != nil {
 		return err
 	}
-	fmt.Printf(installHelp, o.Version, repository, filepath.Join(filepath.Dir(config), release.AddonConfigFile), config)
+	addonConfig := filepath.Join(filepath.Dir(config), release.AddonConfigFile)
+	fmt.Printf(installHelp, o.Version, repository, shellescape.Quote(addonConfig), shellescape.Quote(config))
 	return nil
 }
 

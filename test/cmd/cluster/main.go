@@ -31,6 +31,7 @@ import (
 	"syscall"
 	"time"
 
+	"al.essio.dev/pkg/shellescape"
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -147,7 +148,7 @@ func exportCommand(kubeconfig string, programs ...string) string {
 	}
 
 	path := strings.Join(slices.Compact(directories), ":")
-	return fmt.Sprintf(`export KUBECONFIG="%s" PATH="%s:$PATH"`, kubeconfig, path)
+	return fmt.Sprintf(`export KUBECONFIG=%s PATH=%s:"$PATH"`, shellescape.Quote(kubeconfig), shellescape.Quote(path))
 }
 
 // startPlain starts a general-purpose cluster with n nodes.

@@ -25,7 +25,7 @@ import (
 func TestExportCommandAddsTheDirectoryOfEachProgramOnce(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(exportCommand("/my files/kubeconfig", "/conda/kubectl", "/built/clusterctl")).
-		To(Equal(`export KUBECONFIG="/my files/kubeconfig" PATH="/conda:/built:$PATH"`))
-	g.Expect(exportCommand("/kubeconfig", "/built/kubectl", "/built/clusterctl")).
-		To(Equal(`export KUBECONFIG="/kubeconfig" PATH="/built:$PATH"`))
+		To(Equal(`export KUBECONFIG='/my files/kubeconfig' PATH=/conda:/built:"$PATH"`))
+	g.Expect(exportCommand("/kubeconfig", "/$built/kubectl", "/$built/clusterctl")).
+		To(Equal(`export KUBECONFIG=/kubeconfig PATH='/$built':"$PATH"`))
 }

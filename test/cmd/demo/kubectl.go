@@ -24,6 +24,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+
+	"al.essio.dev/pkg/shellescape"
 )
 
 func (s *scenario) status(ctx context.Context) string {
@@ -79,7 +81,7 @@ func (s *scenario) printNextSteps() {
           ──────────
           The clusters are still running. To explore them, run in another terminal:
 
-export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:$PATH
+export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:"$PATH"
 
           kubectl 5spot status
           kubectl get clusters,machinedeployments,machines
@@ -92,5 +94,5 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:$PATH
           with docs/how-to/sleep.md to put a pool of a chart to sleep,
           or with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet.
           Press Ctrl-C to stop the demo.
-`, s.management, s.cluster, s.path, name, s.metricsURL, s.log.file.Name())
+`, shellescape.Quote(s.management), shellescape.Quote(s.cluster), shellescape.Quote(s.path), name, s.metricsURL, shellescape.Quote(s.log.file.Name()))
 }

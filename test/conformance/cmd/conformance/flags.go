@@ -102,7 +102,7 @@ func loadKubeconfig(path, contextName string) (target, error) {
 		contextName = file.CurrentContext
 	}
 	if file.Contexts[contextName] == nil {
-		return target{}, fmt.Errorf("the file has no context %q: choose one from `kubectl config get-contexts --kubeconfig %s`", contextName, path)
+		return target{}, fmt.Errorf("the file has no context %q: choose one from `kubectl config get-contexts --kubeconfig %s`", contextName, check.QuoteForShell(path))
 	}
 	loader := clientcmd.NewNonInteractiveClientConfig(*file, contextName, &clientcmd.ConfigOverrides{}, nil)
 	config, err := loader.ClientConfig()

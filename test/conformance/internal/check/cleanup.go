@@ -49,9 +49,9 @@ func (r *Run) CleanUp(ctx context.Context) error {
 // cleanUpCommands returns kubectl commands that do the same as CleanUp. They always pass --kubeconfig, so that they
 // cannot act on the user's default cluster.
 func (r *Run) cleanUpCommands() string {
-	flags := "--kubeconfig " + quoteForShell(cmp.Or(r.options.Kubeconfig, "MANAGEMENT-KUBECONFIG"))
+	flags := "--kubeconfig " + QuoteForShell(cmp.Or(r.options.Kubeconfig, "MANAGEMENT-KUBECONFIG"))
 	if r.options.Context != "" {
-		flags += " --context " + quoteForShell(r.options.Context)
+		flags += " --context " + QuoteForShell(r.options.Context)
 	}
 	flags += " --namespace " + r.options.Namespace + " --selector " + r.selector()
 	return strings.Join([]string{
@@ -61,7 +61,8 @@ func (r *Run) cleanUpCommands() string {
 	}, "\n")
 }
 
-func quoteForShell(value string) string { return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'" }
+// QuoteForShell returns value as one argument of a printed command.
+func QuoteForShell(value string) string { return "'" + strings.ReplaceAll(value, "'", `'\''`) + "'" }
 
 // deleteHosts deletes the objects that keep a host running. It also removes the deletion hook that an interrupted step
 // may have left. It sends each write once, because the cleanup's wait repeats it.
