@@ -7,7 +7,7 @@ BUILD_ENV ?=
 LINKED ?=
 # LINK_ONCE is a flag for go build that caches linked tools and servers.
 LINK_ONCE ?=
-LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec=$(abspath $(BIN)/linkonce $(LINKED))')
+LINK_CACHE_FLAG = $(if $(LINKED),'-toolexec="$(abspath $(BIN)/linkonce)" $(abspath $(LINKED))')
 
 # BATCH runs a command with the batch scheduling policy of Linux, under which the servers preempt each other less often.
 BATCH = $(shell chrt --batch 0 echo chrt --batch 0 2> /dev/null)
