@@ -38,3 +38,18 @@ jobs:
     with:
       name: ${{ matrix.part }}
       command: make test-periodic PARTS=${{ matrix.part }}
+
+  # The README's commands, with the newest Go and in a container without privileges or further tools.
+  newest-go:
+    if: ${{ !inputs.parts }} # A release selects its parts, and must not depend on an image that changes.
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container: golang:latest
+    steps:
+    - uses: actions/checkout@fbc6f3992d24b796d5a048ff273f7fcc4a7b6c09 # v5.1.0
+      with:
+        persist-credentials: false
+    # The checkout belongs to the runner's user, but Git runs as root in the container.
+    - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+    - run: make demo ARGS=--exit
+    - run: make test
