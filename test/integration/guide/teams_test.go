@@ -73,6 +73,6 @@ var _ = It("Teams in Berlin and New York share a pool, and the documented Role c
 		"kubectl patch sp team-a --type merge -p 'spec: {inside: {replicas: 9}}'",
 		"kubectl scale md shared --replicas 9",
 	} {
-		Expect(team.FailsToRun(command)).To(ContainSubstring("Forbidden"))
+		Expect(team.FailsToRun(command)).To(MatchRegexp(`is forbidden: User ".+" cannot (get|patch) resource`))
 	}
 })
