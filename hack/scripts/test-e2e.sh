@@ -17,7 +17,7 @@ for run in $(seq "$runs"); do
   echo "run $run of $runs"
   : > "$E2E_REPORT"
   status=0
-  bin/clean "$go" test -vet=off -count=1 -p 3 -timeout 30m "$@" || status=$?
+  bin/clean bin/run dedicated -vet=off -count=1 -p 3 -timeout 30m "$@" || status=$?
   cat "$E2E_REPORT"
   if ((status != 0)); then
     exit "$status"

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command failures copies the output of go test, and ends it with a command that reruns each failed test. The test
-// targets that need no shared management cluster use it instead of the command run.
+// Command failures copies the output of go test, and ends it with a command that reruns each failed test. The targets
+// test-unit and test-race use it instead of the command run.
 package main
 
 import (
