@@ -117,6 +117,29 @@ func TestCloseCountsPodsOnlyAfterTheTaintHasTakenEffect(t *testing.T) {
 	g.Expect(work.Pods).To(HaveValue(BeZero()), "a deleted Node is idle")
 }
 
+func TestCountUnlinkedFindsThePodsUnderEachName(t *testing.T) {
+	remote := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+			switch node, _ := (&client.ListOptions{}).ApplyOptions(options).FieldSelector.RequiresExactMatch("spec.nodeName"); node {
+			case "busy":
+				list.(*metav1.PartialObjectMetadataList).Items = []metav1.PartialObjectMetadata{{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "a"}}}
+			case "unreadable":
+				return apierrors.NewServiceUnavailable("overloaded")
+			}
+			return nil
+		},
+	}).Build()
+	count := func(names ...string) Work {
+		work, _ := newNode(remote).CountUnlinked(t.Context(), noon, names)
+		return work
+	}
+
+	g := NewWithT(t)
+	g.Expect(count("empty")).To(Equal(Work{Pods: ptr.To[int32](0)}))
+	g.Expect(count("empty", "busy", "missing")).To(Equal(Work{Pods: ptr.To[int32](1), Example: "jobs/a"}))
+	g.Expect(count("empty", "unreadable")).To(BeZero(), "a Node whose Pods are unknown is busy")
+}
+
 func TestIdleChecksShareDrainRulesForOnePollInterval(t *testing.T) {
 	g, n := NewWithT(t), newNode(nil, "{metadata: {name: a}}")
 	g.Expect(n.readDrainRules(t.Context(), noon)).To(HaveLen(1))

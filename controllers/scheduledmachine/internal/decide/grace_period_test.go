@@ -48,6 +48,10 @@ func TestNextWithShutdownWhenIdle(t *testing.T) {
 			o.Machine.Status.Conditions = []metav1.Condition{{Type: "NodeReady", Message: nodeReady}}
 		}
 	}
+	unlinked := func(o *state.Snapshot) {
+		withoutNodeRef("", "")(o)
+		conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
+	}
 	const deletes = "Waiting for Cluster API to drain and delete Machine worker"
 	const waits = "Machine worker will be deleted when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
@@ -64,9 +68,9 @@ func TestNextWithShutdownWhenIdle(t *testing.T) {
 		{"the Node is idle", NewSnapshot(schedule.Off, Running, asked, found(0, since)), DeleteMachine, deletes},
 		{"there is no host", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("", "")), DeleteMachine, deletes},
 		{"the host has not joined", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("host://1", "Waiting for a Node with spec.providerID host://1 to exist")), DeleteMachine, deletes},
-		{"the Node has no provider ID", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("", ""), func(o *state.Snapshot) {
-			conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
-		}), None, waits + "for the Pods on the Node to be counted. Node pc-7 has no providerID"},
+		{"a Node without a provider ID is not counted yet", NewSnapshot(schedule.Off, Running, asked, unlinked), None, waits + "for the Pods on the Node to be counted"},
+		{"a Node without a provider ID has a Pod", NewSnapshot(schedule.Off, Running, asked, unlinked, found(1, since)), None, waits + "for Pod jobs/a"},
+		{"a Node without a provider ID is idle", NewSnapshot(schedule.Off, Running, asked, unlinked, found(0, since)), DeleteMachine, deletes},
 		{"the status was lost in a move", NewSnapshot(schedule.Off, Running, asked, withoutNodeRef("host://1", "")), None, waits + "for the Pods on the Node to be counted"},
 		{"the Node is idle in an open window", NewSnapshot(schedule.On, Running, asked, found(0, since)), RecordShutdown, ""},
 		{"the workload cluster refuses the check", NewSnapshot(schedule.Off, Running, asked, func(o *state.Snapshot) {
