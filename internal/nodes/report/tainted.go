@@ -43,6 +43,8 @@ func nodeTainted(in decide.Input, o Outcome) *metav1.Condition {
 	isUndisputed := len(in.Clashes) == 0 && len(d.Contest.Conflicts) == 0
 
 	switch {
+	case keepsUnlinkedNode(in, o):
+		return nil
 	case o.Result.Outcome == workload.Refused:
 		return notTainted(v1alpha1.PatchFailedReason, o.Result.Message)
 	case cannotJoin(in, o):
@@ -67,6 +69,13 @@ func nodeTainted(in decide.Input, o Outcome) *metav1.Condition {
 	}
 }
 
+// keepsUnlinkedNode reports whether the status names a Node without a providerID, which this reconcile could not read.
+// That Node can still have Pods. Any other status would make shutdownWhenIdle delete its host as one that has not joined.
+func keepsUnlinkedNode(in decide.Input, o Outcome) bool {
+	isUnread := o.Last.State == decide.NotTried || o.Last.State == decide.Unchecked
+	return isUnread && lacksNodeRef(in) && decide.ReportsUnlinkedNode(in.Object)
+}
+
 // isUnreachable reports whether the status must report an unreachable cluster. While the manager is still connecting,
 // an earlier result stays.
 func isUnreachable(in decide.Input, o Outcome) bool {
@@ -78,8 +87,11 @@ func isUnreachable(in decide.Input, o Outcome) bool {
 
 // cannotJoin reports whether a Machine lacks a nodeRef, which Cluster API cannot set while the cluster is unreachable.
 func cannotJoin(in decide.Input, o Outcome) bool {
-	lacksNodeRef := in.Machine != nil && !in.Machine.Status.NodeRef.IsDefined()
-	return lacksNodeRef && isUnreachable(in, o)
+	return lacksNodeRef(in) && isUnreachable(in, o)
+}
+
+func lacksNodeRef(in decide.Input) bool {
+	return in.Machine != nil && !in.Machine.Status.NodeRef.IsDefined()
 }
 
 func explainConflicts(d decide.Decision, conflicts []taints.Conflict) string {
