@@ -105,23 +105,32 @@ type Skips struct {
 // Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes.
 func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, skips Skips) Report {
 	report := Report{PodsAreGone: skips.Pods, VolumesAreDetached: skips.Volumes}
-	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(ctx context.Context, v visit) error {
+	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(attemptCtx context.Context, v visit) error {
 		report.NodeCreated = v.node.CreationTimestamp.Time
 		if !skips.Pods {
-			if err := v.evictPods(ctx, &report); err != nil {
+			if err := v.evictPods(attemptCtx, &report); err != nil {
 				return err
 			}
 		}
 		if skips.Volumes {
 			return nil
 		}
-		attached, err := v.describeAttachedVolumes(ctx)
-		report.VolumesAreDetached = attached == "" && err == nil
-		report.HasVolumes = attached != ""
-		report.addObstacle(attached)
-		return err
+
+		// The volumes have their own timeout, because a webhook can make one eviction use up that of the attempt. Their
+		// first request would then fail at once, and mark the whole cluster as unreachable.
+		volumesCtx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
+		defer cancel()
+		return v.checkVolumes(volumesCtx, &report)
 	})
 	return report.after(result)
+}
+
+func (v visit) checkVolumes(ctx context.Context, report *Report) error {
+	attached, err := v.describeAttachedVolumes(ctx)
+	report.VolumesAreDetached = attached == "" && err == nil
+	report.HasVolumes = attached != ""
+	report.addObstacle(attached)
+	return err
 }
 
 func (v visit) evictPods(ctx context.Context, report *Report) error {

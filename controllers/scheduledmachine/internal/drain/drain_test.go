@@ -17,9 +17,11 @@ limitations under the License.
 package drain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -52,6 +54,8 @@ type fixture struct {
 	listErr func(client.ObjectList) error
 	// evictionErr is the result of each eviction.
 	evictionErr error
+	// hangingPod is the name of a Pod whose eviction gets no response.
+	hangingPod string
 
 	// evicted maps the name of a Pod to the grace period of its eviction.
 	evicted map[string]*int64
@@ -77,12 +81,16 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).
 		WithInterceptorFuncs(interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-				if err := f.listErr(list); err != nil {
+				if err := cmp.Or(ctx.Err(), f.listErr(list)); err != nil {
 					return err
 				}
 				return c.List(ctx, list, options...)
 			},
-			SubResourceCreate: func(_ context.Context, _ client.Client, _ string, pod, eviction client.Object, _ ...client.SubResourceCreateOption) error {
+			SubResourceCreate: func(ctx context.Context, _ client.Client, _ string, pod, eviction client.Object, _ ...client.SubResourceCreateOption) error {
+				if pod.GetName() == f.hangingPod {
+					<-ctx.Done()
+					return ctx.Err()
+				}
 				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
 				return f.evictionErr
 			},
@@ -283,6 +291,34 @@ func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
 			NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", needsMoreTime)))
 		})
 	}
+}
+
+func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFixture()
+		f.hangingPod = "database"
+		neighbor := f.machine.DeepCopy()
+		neighbor.Name = "neighbor"
+		neighbor.Status.NodeRef.Name = "pc-2"
+		web := pod("web")
+		web.Spec.NodeName = "pc-2"
+		d := f.drainer(pod("database"), pod("job"), attachedTo("pc-1"), web, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-2"}})
+
+		d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+		d.Drain(t.Context(), f.cluster, neighbor, Skips{})
+		g.Expect(f.evicted).To(HaveKey("web"), "the neighbor is being drained")
+
+		last := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+		g.Expect(last).To(And(HaveField("IsEvicting", true), HaveField("HasVolumes", true)))
+
+		remains := shutdown.Remains{Pods: !last.PodsAreGone, Report: last.Obstacle, WaitsEndedAt: time.Now()}
+		g.Expect(shutdown.LossOf(shutdown.Policy{}, f.machine, remains, last.Running.Names).Failure.Message).To(And(
+			ContainSubstring("Still running (2): jobs/database, jobs/job."),
+			MatchRegexp("Pod jobs/database: .*deadline exceeded"),
+			Not(ContainSubstring("unreachable")),
+		))
+	})
 }
 
 func attachedTo(node string) *storagev1.VolumeAttachment {
