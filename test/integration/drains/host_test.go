@@ -85,6 +85,36 @@ func (h host) finishSlowJob() {
 	Eventually(expectations.Gone(ctx, workload.Client, job)).Should(BeTrue())
 }
 
+// skippedLabel marks the Pods that a MachineDrainRule skips.
+const skippedLabel = "example.com/skipped"
+
+// addSkippedTerminatingPods adds two terminating Pods that no drain waits for: a DaemonSet's, and one that a rule skips.
+func (h host) addSkippedTerminatingPods() {
+	GinkgoHelper()
+	rule := &clusterv1.MachineDrainRule{ObjectMeta: h.key()}
+	rule.Spec.Drain.Behavior = clusterv1.MachineDrainRuleDrainBehaviorSkip
+	rule.Spec.Pods = []clusterv1.MachineDrainRulePodSelector{{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{skippedLabel: string(h)}}}}
+	expectations.Create(ctx, env.Client, rule)
+	skipped := h.pod("cache")
+	skipped.Labels = map[string]string{skippedLabel: string(h)}
+
+	daemonSet := expectations.Create(ctx, workload.Client, environment.DaemonSet("updated-"+string(h)))
+	for _, pod := range []*corev1.Pod{skipped, environment.DaemonPod(daemonSet, string(h))} {
+		metav1.SetMetaDataLabel(&pod.ObjectMeta, simulated.KeepPodLabel, "")
+		expectations.RunPod(ctx, workload.Client, pod)
+		Expect(workload.Client.Delete(ctx, pod, client.GracePeriodSeconds(1))).To(Succeed())
+	}
+}
+
+// loseContact marks the Node as unreachable, as kube-controller-manager would. The host must send no further heartbeat.
+func (h host) loseContact() {
+	GinkgoHelper()
+	node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: string(h)}})(Default)
+	patch := client.MergeFrom(node.DeepCopy())
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionUnknown, LastTransitionTime: metav1.Now()}}
+	Expect(workload.Client.Status().Patch(ctx, node, patch)).To(Succeed())
+}
+
 func setPhase(pod *corev1.Pod, phase corev1.PodPhase) {
 	GinkgoHelper()
 	patch := client.MergeFrom(pod.DeepCopy())
@@ -162,7 +192,8 @@ func (h host) finishShutdown() {
 	})
 }
 
-// lostPods waits until the host is deleted, and returns its unfinished Pods, except those of DaemonSets.
+// lostPods waits until the host is deleted, and returns its unfinished Pods, except those of DaemonSets and
+// those that a rule skips.
 func (h host) lostPods() (names []string) {
 	GinkgoHelper()
 	Eventually(expectations.Get(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: h.key()})).
@@ -171,7 +202,8 @@ func (h host) lostPods() (names []string) {
 	pods := &corev1.PodList{}
 	Expect(workload.Client.List(ctx, pods, client.MatchingFields{"spec.nodeName": string(h)})).To(Succeed())
 	for _, pod := range pods.Items {
-		if pod.Status.Phase == corev1.PodRunning && metav1.GetControllerOf(&pod) == nil {
+		isSkipped := metav1.GetControllerOf(&pod) != nil || metav1.HasLabel(pod.ObjectMeta, skippedLabel)
+		if pod.Status.Phase == corev1.PodRunning && !isSkipped {
 			names = append(names, pod.Namespace+"/"+pod.Name)
 		}
 	}

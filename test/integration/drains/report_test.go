@@ -83,6 +83,14 @@ var closings = []closing{{
 	name: "denied", description: "with a denied eviction", volumeTimeout: longTimeout, lostPods: 1,
 	prepare: host.addPodWithDeniedEviction,
 }, {
+	name: "unreachable", description: "with an unreachable Node, an evicted job and a protected Pod", volumeTimeout: longTimeout, lostPods: 2,
+	prepare: func(h host) {
+		h.addSlowJob()
+		expectations.BlockDrain(ctx, workload.Client, h.pod("database"))
+		h.addSkippedTerminatingPods()
+		h.loseContact()
+	},
+}, {
 	name: "late-job", description: "whose only job finishes during the wait for a volume", volumeTimeout: longTimeout,
 	prepare:          addJobWithVolume,
 	duringVolumeWait: finishJobWithVolume,
@@ -201,6 +209,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 				sm.Spec.Schedule = window
 				sm.Spec.NodeDrainTimeout = shortTimeout
 				sm.Spec.NodeVolumeDetachTimeout = c.volumeTimeout
+				sm.Spec.InfrastructureSpec.Spec.Raw = []byte(`{"simulated":{"heartbeatInterval":"1h"}}`) // A heartbeat would undo loseContact.
 			}))
 		})
 		Expect(env.AddMachineTemplates(ctx, "pool", infrav1.HostMachineSpec{})).To(Succeed())

@@ -144,9 +144,9 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 		return err
 	}
 
+	report.Running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
 	evictions := v.helper.EvictPods(ctx, pods)
 	report.PodsAreGone = evictions.DrainCompleted()
-	report.Running = v.runningAmong(pods)
 	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
 	for failure := range evictions.PodsFailedEviction {
 		if !refusal.MatchString(failure) {

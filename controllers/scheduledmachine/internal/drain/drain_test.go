@@ -110,6 +110,13 @@ func pod(name string) *corev1.Pod {
 	return p
 }
 
+// terminating gives a Pod a grace period that ended a minute ago.
+func terminating(p *corev1.Pod) *corev1.Pod {
+	p.Finalizers = []string{"example.com/stuck"}
+	p.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
+	return p
+}
+
 func daemonPod() *corev1.Pod {
 	p := pod("agent")
 	p.OwnerReferences = []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "DaemonSet", Name: "agent", Controller: new(true)}}
@@ -151,13 +158,28 @@ func TestDrainDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	f.loseNode()
-	stuck := pod("stuck")
-	stuck.Finalizers = []string{"example.com/kubelet"}
-	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
 
-	report := f.drainer(pod("web"), stuck).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	report := f.drainer(pod("web"), terminating(pod("stuck"))).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": new(int64(1))}))
 	g.Expect(report.Obstacle).NotTo(ContainSubstring("stuck"))
+}
+
+func TestDrainIsDoneIfAnUnreachableNodeHasOnlyEvictedPods(t *testing.T) {
+	f := newFixture()
+	f.loseNode()
+	NewWithT(t).Expect(f.drainer(terminating(pod("job"))).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
+}
+
+func TestDrainContinuesIfTheEvictedPodsOfAnUnreachableNodeCannotBeClassified(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	f.loseNode()
+	orphan := terminating(pod("orphan"))
+	orphan.Namespace = "deleted"
+
+	report := f.drainer(pod("web"), orphan).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	g.Expect(f.evicted).To(HaveKey("web"))
+	g.Expect(report.Running.Names).To(ConsistOf("jobs/web"))
 }
 
 func TestDrainLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
@@ -267,10 +289,7 @@ func TestDrainSkipsPodsOrVolumesOnRequest(t *testing.T) {
 
 func TestDrainGivesNoMoreTimeToAPodThatOutlastsItsGracePeriod(t *testing.T) {
 	f := newFixture()
-	stuck := pod("stuck")
-	stuck.Finalizers = []string{"example.com/backup"}
-	stuck.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(-time.Minute)}
-	report := f.drainer(stuck).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	report := f.drainer(terminating(pod("stuck"))).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", false)))
 }
 

@@ -21,13 +21,16 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// Running describes the unfinished Pods of a Node that a drain does not skip. It is zero if they could not be read.
+// Running describes the unfinished Pods of a Node that a drain would not skip if the Node were reachable. It is zero if
+// they could not be read.
 type Running struct {
 	// Names is sorted, and has the form NAMESPACE/NAME.
 	Names []string
@@ -43,14 +46,19 @@ func (d *Drainer) FindRunning(ctx context.Context, cluster *clusterv1.Cluster, m
 	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
 		pods, err := v.listPods(ctx)
 		if err == nil {
-			running = v.runningAmong(pods)
+			running = v.running(ctx, pods)
 		}
 		return err
 	})
 	return running
 }
 
-func (v visit) runningAmong(pods *capidrain.PodDeleteList) Running {
+// running returns the Pods that would stop with the host. pods is the result of listPods.
+func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Running {
+	if noderefutil.IsNodeUnreachable(v.node) {
+		pods = v.withEvictedPods(ctx, pods)
+	}
+
 	var names []string
 	for _, pod := range pods.Pods() {
 		if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
@@ -60,4 +68,18 @@ func (v visit) runningAmong(pods *capidrain.PodDeleteList) Running {
 
 	slices.Sort(names)
 	return Running{Names: names, AllHaveFinished: len(names) == 0 && noderefutil.IsNodeReady(v.node)}
+}
+
+// withEvictedPods lists the Pods of an unreachable Node again, as for a reachable one. The drain skips each terminating
+// Pod of such a Node, although no kubelet has stopped it, and its list does not show why a Pod was skipped.
+// After an error, it returns the drain's list, because an incomplete report must not stop the drain.
+func (v visit) withEvictedPods(ctx context.Context, ofDrain *capidrain.PodDeleteList) *capidrain.PodDeleteList {
+	helper := *v.helper
+	helper.SkipWaitForDeleteTimeoutSeconds = 0
+	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the evicted Pods of an unreachable Node, so a report of lost Pods omits them", "Node", klog.KObj(v.node))
+		return ofDrain
+	}
+	return pods
 }
