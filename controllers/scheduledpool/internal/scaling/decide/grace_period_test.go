@@ -107,15 +107,23 @@ func TestIdleShutdownRemovesAMachineWithoutANodeFirst(t *testing.T) {
 	NewWithT(t).Expect(f.Settle()).To(Equal("2 c:Removing"))
 }
 
-func TestIdleShutdownGivesANodeWithoutAProviderIDItsGracePeriod(t *testing.T) {
-	g := NewWithT(t)
-	f := ClosingPool(2)
-	f.Machines[2].Status.NodeRef.Name = ""
-	conditions.Set(&f.Machines[2], metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoNodeYetReason})
-	g.Expect(f.Settle()).To(And(HavePrefix("3"), ContainSubstring("c:Closing")))
+func TestIdleShutdownGivesANodeThatOnlyTheManagerKnowsItsGracePeriod(t *testing.T) {
+	for name, tainted := range map[string]metav1.Condition{
+		"without a provider ID":     {Status: metav1.ConditionFalse, Reason: v1alpha1.NoNodeYetReason},
+		"with a recent provider ID": {Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := ClosingPool(2)
+			f.Machines[2].Status.NodeRef.Name = ""
+			tainted.Type = v1alpha1.NodeTaintedCondition
+			conditions.Set(&f.Machines[2], tainted)
+			g.Expect(f.Settle()).To(And(HavePrefix("3"), ContainSubstring("c:Closing")))
 
-	f.Now = Noon.Add(time.Hour)
-	g.Expect(f.Settle()).To(And(HavePrefix("2"), ContainSubstring("c:Removing")))
+			f.Now = Noon.Add(time.Hour)
+			g.Expect(f.Settle()).To(And(HavePrefix("2"), ContainSubstring("c:Removing")))
+		})
+	}
 }
 
 func TestIdleShutdownChoosesAnUnreadyNodeBeforeIdleOnes(t *testing.T) {
