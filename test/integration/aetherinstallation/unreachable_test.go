@@ -27,7 +27,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/cluster-api/util/secret"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -43,8 +42,8 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 		never := register(one, "never")
 		Expect(never.proxy.Close()).To(Succeed())
 		i := install(never.object, "")
-		waitForCondition(i, unreachable, v1alpha1.AppliedCondition)
-		Expect(conditions.GetMessage(i, v1alpha1.AppliedCondition)).To(ContainSubstring("Secret never-kubeconfig"))
+		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.AppliedCondition)).Should(ContainSubstring("Secret never-kubeconfig"))
+		Expect(environment.Condition(i, v1alpha1.AppliedCondition)).To(Equal(unreachable))
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
 		Expect(expectations.Gone(ctx, env.Client, i)(Default)).To(BeTrue())
 	})
@@ -105,8 +104,9 @@ var _ = Describe("An AetherInstallation with connection failures", expectations.
 		waitForCondition(i, running)
 		Expect(far.proxy.Close()).To(Succeed())
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
-		waitForCondition(i, unreachable)
-		Expect(conditions.GetMessage(i, v1alpha1.ReadyCondition)).To(And(ContainSubstring("delete the Cluster"), ContainSubstring("deletionPolicy to Orphan")))
+		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(
+			And(ContainSubstring("delete the Cluster"), ContainSubstring("deletionPolicy to Orphan")))
+		Expect(environment.Condition(i, v1alpha1.ReadyCondition)).To(Equal(unreachable))
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan })
 		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue())
 	})
