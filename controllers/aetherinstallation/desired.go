@@ -51,9 +51,10 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		if err != nil {
 			return nil, err
 		}
-		// If the image is unproven, update few Nodes at a time. If it has failed, use the image of a Ready agent.
-		// Only a Cluster that is on the current release has tried the image.
-		desired[agents], err = withSafeUninstallRollout(desired[agents], inv.agents(), s.snapshot, s.currentRelease)
+		if s.currentRelease { // Only a Cluster that is on the current release has tried the desired image.
+			desired[agents] = withWorkingImage(desired[agents], s.snapshot)
+		}
+		desired[agents], err = withUninstallLimit(desired[agents], inv, findAgents(rendered), s.snapshot)
 		return desired, err
 	}
 

@@ -22,7 +22,6 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -32,26 +31,22 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestUninstallAfterFailedUpdateReplacesAgentsGradually(t *testing.T) {
+func TestUninstallUsesTheImageOfAReadyAgentIfTheDesiredImageHasFailed(t *testing.T) {
 	const wanted, other = "agent:v2", "agent:v1"
 	uninstall, err := renderer.Uninstall(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Agent: wanted}})
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	for name, row := range map[string]struct {
-		// present is the last applied image, and updated is the number of the 40 Nodes that run it.
-		present string
-		updated int32
 		// ready holds, for each image that agents run, whether one of those agents is Ready.
 		ready   map[string]bool
 		untried bool
 		image   string
-		atOnce  string
 	}{
-		"the last rollout is complete":       {wanted, 40, map[string]bool{wanted: true}, false, wanted, "100%"},
-		"a rollout is in progress":           {wanted, 8, map[string]bool{wanted: true, other: true}, false, wanted, "7"},
-		"the new image cannot be pulled":     {wanted, 4, map[string]bool{wanted: false, other: true}, false, other, "7"},
-		"another release is still installed": {other, 40, map[string]bool{other: true}, true, wanted, "7"},
-		"no agent is Ready":                  {wanted, 4, map[string]bool{wanted: false, other: false}, false, wanted, "7"},
-		"all agent Pods were deleted":        {wanted, 0, nil, false, wanted, "7"},
+		"the last rollout is complete":       {map[string]bool{wanted: true}, false, wanted},
+		"a rollout is in progress":           {map[string]bool{wanted: true, other: true}, false, wanted},
+		"the new image cannot be pulled":     {map[string]bool{wanted: false, other: true}, false, other},
+		"another release is still installed": {map[string]bool{other: true}, true, wanted},
+		"no agent is Ready":                  {map[string]bool{wanted: false, other: false}, false, wanted},
+		"all agent Pods were deleted":        {nil, false, wanted},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -66,17 +61,11 @@ func TestUninstallAfterFailedUpdateReplacesAgentsGradually(t *testing.T) {
 				}
 				snapshot.pods = append(snapshot.pods, *pod)
 			}
-			present := findAgents(uninstall)
-			present.Spec.Template.Spec.Containers[0].Image = row.present
-			present.Status = appsv1.DaemonSetStatus{DesiredNumberScheduled: 40, UpdatedNumberScheduled: row.updated, NumberAvailable: 37}
-			if row.atOnce == "100%" {
-				present.Status.NumberAvailable = 40
-			}
-			adjusted, err := withSafeUninstallRollout(uninstall[indexOf(uninstall, agentsID)], present, snapshot, !row.untried)
+			s := &scope{deleting: true, currentRelease: !row.untried, snapshot: snapshot}
+			desired, err := s.desiredObjects(newInventory(), uninstall)
 			g.Expect(err).NotTo(HaveOccurred())
-			ds := asTyped[appsv1.DaemonSet](adjusted).Spec
-			g.Expect([]string{ds.Template.Spec.InitContainers[0].Image, ds.Template.Spec.Containers[0].Image}).To(HaveEach(row.image))
-			g.Expect(ds.UpdateStrategy.RollingUpdate.MaxUnavailable.String()).To(Equal(row.atOnce), "three nodes are down")
+			pod := findAgents(desired).Spec.Template.Spec
+			g.Expect([]string{pod.InitContainers[0].Image, pod.Containers[0].Image}).To(HaveEach(row.image))
 			g.Expect(findAgents(uninstall).Spec.Template.Spec.Containers[0].Image).To(Equal(wanted), "the shared manifests must not be modified")
 		})
 	}
