@@ -79,7 +79,7 @@ func TestNodesAwaitingUninstall(t *testing.T) {
 		wait                                                              bool
 	}{
 		"a recorded Node is awaited even if its Pod fails":      {recorded: true, tainted: true, pullFails: true, timedOut: true, wait: true},
-		"a cleaned Node is done":                                {recorded: true, cleaned: true},
+		"a cleaned Node is done even if its Pod is not Ready":   {recorded: true, cleaned: true},
 		"an unrecorded Node gets time to start its Pod":         {wait: true},
 		"an unrecorded Node is skipped if its Pod fails":        {pullFails: true},
 		"an unrecorded Node is skipped after the timeout":       {timedOut: true},
@@ -96,7 +96,7 @@ func TestNodesAwaitingUninstall(t *testing.T) {
 				pod.Status.InitContainerStatuses = []corev1.ContainerStatus{containerWaiting("ErrImagePull", "not found")}
 			}
 			if row.cleaned {
-				pod.Status.Conditions[0].Status = corev1.ConditionTrue
+				pod.Status.Phase = corev1.PodRunning
 			}
 			snapshot := &nodeSnapshot{nodes: []corev1.Node{*node}, pods: []corev1.Pod{pod}}
 			if row.recorded {
