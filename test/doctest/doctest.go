@@ -34,6 +34,8 @@ import (
 type Page struct {
 	// Name is the path relative to the repository root.
 	Name string
+	// Text is the source of the page or section.
+	Text string
 	// Manifests holds the YAML blocks that start with a comment such as "# name.yaml", by that name. For an example,
 	// it holds the file itself.
 	Manifests map[string]string
@@ -104,7 +106,7 @@ func Scripts(name, heading string) (scripts []string, err error) {
 
 // Parse parses the text of a page.
 func Parse(name, text string) *Page {
-	page := &Page{Name: name, Manifests: map[string]string{}}
+	page := &Page{Name: name, Text: text, Manifests: map[string]string{}}
 	if filepath.Ext(name) == ".yaml" {
 		page.Manifests[filepath.Base(name)] = text
 	}
