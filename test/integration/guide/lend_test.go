@@ -47,6 +47,18 @@ func demoScripts() (copyFiles, startJob, finishJob string) {
 	return scripts[0], scripts[1], scripts[2]
 }
 
+// repairCommand returns the command that starts pc-007 to test its repair. Troubleshooting must have the same command.
+func repairCommand() string {
+	GinkgoHelper()
+	section, err := doctest.ReadSection(lendHosts, "Test a repair")
+	Expect(err).NotTo(HaveOccurred())
+	command := section.Commands[0].Line
+	troubleshooting, err := doctest.Read("docs/troubleshooting.md")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(troubleshooting.Text).To(ContainSubstring(strings.NewReplacer("workload-1", "CLUSTER", "pc-007", "NAME").Replace(command)))
+	return command
+}
+
 var _ = It("The guide to lending hosts keeps other Pods off the hosts, and replaces a Machine after its job", func() {
 	expectations.StartManager(env, environment.ManagerOptions{})
 	kubeconfig, err := workload.WriteKubeconfig("lending", workload.Config())
@@ -148,10 +160,23 @@ var _ = It("The guide to lending hosts ends with a status that names only the fa
 	Expect(attention.FindAllString(admin.Runs("kubectl 5spot status"), -1)).To(HaveLen(3))
 	Expect(admin.Runs("kubectl 5spot explain pc-004")).To(MatchRegexp("The last window failed.*no route to host"))
 
-	By("testing a repair")
+	By("testing a repair while a gate keeps Pods off the host")
+	const driverReady = "example.com/DriverReady"
+	nodeGate := expectations.Create(ctx, env.Client, environment.ConditionGate("driver", driverReady))
+	Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)))
 	simulate("pc-007", "joinAfter: 0s")
 	now.Reset()
+	testRepair := repairCommand()
+	admin.Runs(strings.TrimSuffix(testRepair, " --wait")) // Start the host first, so that only the gate can cause the timeout.
+	Eventually(expectations.Condition(ctx, env.Client, host("pc-007"), v1alpha1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(expectations.Condition(ctx, env.Client, host("pc-007"), v1alpha1.ReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(admin.FailsToRun).WithArguments(testRepair + " --timeout 2s").Should(ContainSubstring(nodeGate.Spec.Taint.Key))
+	Expect(expectations.Get(ctx, env.Client, host("pc-007"))(Default).Status.Verdict.Severity).To(Equal(v1alpha1.SeverityWarning))
+
+	By("testing the repair again once the gate's agent is ready")
+	Expect(environment.ReportNodeCondition(ctx, workload.Client, "pc-007", driverReady)).To(Succeed())
 	admin.Follows(lendHosts, "Test a repair")
+	expectations.Delete(ctx, env.Client, nodeGate)
 	Eventually(func() []string { return attention.FindAllString(admin.Runs("kubectl 5spot status"), -1) }).Should(ConsistOf(ContainSubstring("pc-009")))
 
 	By("losing a night to a reclaim")
