@@ -45,7 +45,7 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-var _ = It("A ScheduledPool with a NodeGate, Aether and the hold wakes from zero twice, and binds no Pod before its agents are ready", func() {
+var _ = It("A ScheduledPool with a NodeGate, Aether, the hold and a webhook that is down wakes from zero twice, and binds no Pod before its agents are ready", func() {
 	ctx, env := expectations.Start(environment.Options{
 		Nodes: true, Images: []string{agent.Name, agent.GuardName}, ControllerManager: true, CoreFeatureGates: map[string]bool{"ClusterTopology": true},
 	})
@@ -57,7 +57,9 @@ var _ = It("A ScheduledPool with a NodeGate, Aether and the hold wakes from zero
 	Expect(env.Client.Create(ctx, &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}})).To(Succeed())
 	aether := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 	Eventually(expectations.Get(ctx, workload.Client, aether)).ShouldNot(BeNil())
-	storage := expectations.Create(ctx, workload.Client, environment.DaemonSet("storage"), readyAfter(0))
+	createNamespace(ctx, workload.Client, gateNamespace)
+	storage := expectations.Create(ctx, workload.Client, environment.DaemonSet("storage"), readyAfter(0), func(ds *appsv1.DaemonSet) { ds.Namespace = gateNamespace })
+	addUnavailableWebhook(ctx, workload.Client)
 	nodeGate := expectations.Create(ctx, env.Client, environment.NodeGate(storage))
 	Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)))
 
@@ -82,7 +84,7 @@ var _ = It("A ScheduledPool with a NodeGate, Aether and the hold wakes from zero
 		var pending []*corev1.Pod
 		for i := range 5 {
 			pending = append(pending, expectations.Create(ctx, workload.Client, &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: fmt.Sprintf("day-%d-%d", day, i)},
+				ObjectMeta: metav1.ObjectMeta{Namespace: webhookNamespace, Name: fmt.Sprintf("day-%d-%d", day, i)},
 				Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "workload", Image: images.Workload}}},
 			}))
 		}
