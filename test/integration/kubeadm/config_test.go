@@ -71,7 +71,7 @@ var _ = Describe("A KubeadmConfig", func() {
 			sm.Spec.BootstrapSpec.APIVersion = "bootstrap.cluster.x-k8s.io/v1beta1"
 		}))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
-		Expect(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)(Default)).To(ContainSubstring("use apiVersion bootstrap.cluster.x-k8s.io/v1beta2"))
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).Should(ContainSubstring("use apiVersion bootstrap.cluster.x-k8s.io/v1beta2"))
 	})
 
 	It("is named in status if it produces no bootstrap data within two minutes", func() {

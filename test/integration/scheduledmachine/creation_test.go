@@ -143,7 +143,7 @@ var _ = Describe("A ScheduledMachine in its window", func() {
 		first, firstHost, seen := machine(sm)(Default), host(sm)(Default), phases(sm)
 		Expect(env.Client.Delete(ctx, first)).To(Succeed())
 		waitForPhase(sm, v1alpha1.PhasePending)
-		Expect(message(sm, v1alpha1.MachineReadyCondition)(Default)).To(ContainSubstring("Waiting for the previous Machine again to be deleted"))
+		Eventually(message(sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("Waiting for the previous Machine again to be deleted"))
 		expectNoMoreWrites(sm)
 		Expect(machine(sm)(Default).UID).To(Equal(first.UID))
 

@@ -57,7 +57,7 @@ var _ = Describe("A ScheduledMachine", func() {
 		})
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 		Expect(machine(sm)(Default).Spec).To(And(HaveField("FailureDomain", "zone-a"), HaveField("MinReadySeconds", BeNil())))
-		Expect(message(sm, v1alpha1.MachineUpToDateCondition)(Default)).To(ContainSubstring("spec.failureDomain"))
+		Eventually(message(sm, v1alpha1.MachineUpToDateCondition)).Should(ContainSubstring("spec.failureDomain"))
 		Eventually(workersUpToDate).WithPolling(time.Second).Should(Equal("NotUpToDate"))
 
 		By("not writing the Machine or its status again")

@@ -115,7 +115,7 @@ var _ = Describe("ObjectsValid", func() {
 		}).Should(MatchError(ContainSubstring(refusal)))
 		later, now := create("crowded-later", schedule(environment.NeverOpen())), create("crowded")
 		Eventually(condition(later, v1alpha1.ObjectsValidCondition)).Should(Equal("Unknown/NotChecked"))
-		Expect(message(later, v1alpha1.ObjectsValidCondition)(Default)).To(HaveSuffix(refusal))
+		Eventually(message(later, v1alpha1.ObjectsValidCondition)).Should(HaveSuffix(refusal))
 		Eventually(message(now, v1alpha1.MachineReadyCondition)).Should(ContainSubstring(refusal))
 		expectations.Delete(ctx, env.Client, full)
 		Eventually(condition(now, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))

@@ -81,7 +81,7 @@ var _ = Describe("A fault of the infrastructure provider", func() {
 		}
 
 		expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.NodeMissingReason)
-		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(And(
+		Eventually(message(sm, v1alpha1.ReadyCondition)).Should(And(
 			HavePrefix("HostMachine fault-start reports "), ContainSubstring("has not provisioned a host"), Not(ContainSubstring("has not joined"))))
 		Expect(expectations.Get(ctx, env.Client, sp)(Default)).To(HaveField("Status.PoolStatuses", ConsistOf(HaveField("Message", HavePrefix("HostMachine ")))))
 	})
