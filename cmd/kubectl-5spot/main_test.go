@@ -103,7 +103,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"nodes", "check --context and --kubeconfig"},
 	} {
 		t.Run(row.args, func(t *testing.T) {
-			_, err := plugin.ExecuteOffline(t, strings.Fields(row.args)...)
+			_, err := plugin.ExecuteOffline(t, plugintest.Arguments(row.args)...)
 			NewWithT(t).Expect(err).To(MatchError(ContainSubstring(row.error)))
 		})
 	}

@@ -50,8 +50,8 @@ func TestCommandsPrintMoneyOnlyWithAPrice(t *testing.T) {
 		nightly + " -A --unscheduled": `Saved: 432\nAt 0.50 per machine-hour: 120.00 spent, 216.00 saved\n$`,
 	} {
 		g := NewWithT(t)
-		g.Expect(plugin.Execute(t, strings.Fields(command+" --price 0.5")...)).To(MatchRegexp(want), command)
-		g.Expect(plugin.Execute(t, strings.Fields(command)...)).NotTo(MatchRegexp("money|spent|cost"), command)
+		g.Expect(plugin.Execute(t, plugintest.Arguments(command+" --price 0.5")...)).To(MatchRegexp(want), command)
+		g.Expect(plugin.Execute(t, plugintest.Arguments(command)...)).NotTo(MatchRegexp("money|spent|cost"), command)
 	}
 }
 

@@ -60,7 +60,7 @@ func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	for _, command := range []string{"explain x", "nodes", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
-			out, err := plugin.Execute(t, append(strings.Fields(command), "--request-timeout=200ms")...)
+			out, err := plugin.Execute(t, append(plugintest.Arguments(command), "--request-timeout=200ms")...)
 			g.Eventually(accepted, timeouts.Unit).Should(Receive())
 			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
 			if strings.Contains(command, "-f") {
@@ -75,7 +75,7 @@ func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 
 func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 	if command := os.Getenv("COMMAND"); command != "" {
-		os.Args = strings.Fields(command)
+		os.Args = plugintest.Arguments(command)
 		main()
 		return
 	}

@@ -90,7 +90,7 @@ func (p Plugin) ExecuteLine(t *testing.T, line string) (stdout, stderr string, e
 	cmd := p()
 	cmd.SetOut(&out)
 	cmd.SetErr(&messages)
-	cmd.SetArgs(strings.Fields(line))
+	cmd.SetArgs(Arguments(line))
 	err = cmd.ExecuteContext(t.Context())
 	return out.String(), messages.String(), err
 }

@@ -98,10 +98,10 @@ func TestPreviewReportsBookingsThatItCannotInclude(t *testing.T) {
 	g := NewWithT(t)
 	plugintest.LogIn(t, plugintest.Nowhere)
 	out, err := previewWeek(t, "-f", plugintest.WriteFile(t, officePool, strings.Replace(saturdayBooking, "dev-1", "dev-2", 1)))
-	g.Expect(out, err).To(And(MatchRegexp(`^Warning: Booking load-test in \S+ adds no hours`), ContainSubstring("Machine-hours: 100,")))
+	g.Expect(out, err).To(And(MatchRegexp(`^Warning: Booking load-test in .+/written\.yaml adds no hours`), ContainSubstring("Machine-hours: 100,")))
 
 	out, err = previewWeek(t, "-f", plugintest.WriteFile(t, officePool, strings.Replace(saturdayBooking, "T16:", "T07:", 1)))
-	g.Expect(err).To(MatchError(MatchRegexp(`^Booking load-test in \S+: spec.until: .*must be later than from`)))
+	g.Expect(err).To(MatchError(MatchRegexp(`^Booking load-test in .+/written\.yaml: spec.until: .*must be later than from`)))
 	g.Expect(out).To(ContainSubstring("Machine-hours: 100,"))
 }
 

@@ -38,7 +38,7 @@ func TestPreviewTriesAManifestOnTheWholeFleet(t *testing.T) {
 		{plugintest.NightlyManifest, "--all -n team-b --unscheduled", "team-b:workers=108;"},
 		{placed, "-A --unscheduled", "team-b:workers=108;"},
 	} {
-		args := append(strings.Fields("preview --weeks 1 -f "+plugintest.WriteFile(t, row.manifest)+" "+row.args), "-o", pools)
+		args := append(plugintest.Arguments("preview --weeks 1 -f "+plugintest.WriteFile(t, row.manifest)+" "+row.args), "-o", pools)
 		NewWithT(t).Expect(plugin.Execute(t, args...)).To(MatchRegexp(`^(Warning: MachineDeployment etcd .*\n)?`+row.want+`$`), row.args)
 	}
 	g, file := NewWithT(t), plugintest.WriteFile(t, plugintest.NightlyManifest)
@@ -53,6 +53,6 @@ func TestPreviewRejectsUnscheduledWithoutOneScheduledPoolAndACluster(t *testing.
 		"-f ../../../../../examples/scheduledpool.yaml":             "needs exactly one ScheduledPool",
 		"-f " + plugintest.WriteFile(t, plugintest.NightlyManifest): "cannot find the pools without a schedule: the management cluster cannot be reached",
 	} {
-		NewWithT(t).Expect(plugin.ExecuteOffline(t, strings.Fields("preview --unscheduled "+args)...)).Error().To(MatchError(ContainSubstring(want)))
+		NewWithT(t).Expect(plugin.ExecuteOffline(t, plugintest.Arguments("preview --unscheduled "+args)...)).Error().To(MatchError(ContainSubstring(want)))
 	}
 }

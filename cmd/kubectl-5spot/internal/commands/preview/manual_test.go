@@ -36,7 +36,7 @@ func TestPreviewShowsThatTheDocumentedExceptionSkipsExactlyOneNight(t *testing.T
 
 	line := strings.TrimPrefix(documented.Line, "kubectl 5spot ")
 	line = strings.Replace(line, file, plugintest.WriteFile(t, section.Manifests[file]), 1)
-	out, err := plugin.ExecuteOffline(t, strings.Fields(line)...)
+	out, err := plugin.ExecuteOffline(t, plugintest.Arguments(line)...)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(MatchRegexp(documented.Pattern()))
 	g.Expect(out).NotTo(ContainSubstring("onDayOff"), "the warning about a night that is cut at midnight")

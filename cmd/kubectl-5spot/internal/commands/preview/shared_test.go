@@ -150,7 +150,7 @@ func TestPreviewShowsUnreferencedSharedSchedule(t *testing.T) {
 	} {
 		t.Run(args, func(t *testing.T) {
 			g := NewWithT(t)
-			out, err := plugin.ExecuteOffline(t, append([]string{"preview", "--at", "2026-12-24"}, strings.Fields(args)...)...)
+			out, err := plugin.ExecuteOffline(t, append([]string{"preview", "--at", "2026-12-24"}, plugintest.Arguments(args)...)...)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(out).To(And(HavePrefix("default/office-hours, SharedSchedule\n"), ContainSubstring(says), ContainSubstring("\nNot checked\n"),
 				Not(ContainSubstring("Objects created")), Not(ContainSubstring("Taints"))))
