@@ -151,6 +151,6 @@ func conflictRemedy(node string, declared Declaration, c taints.Conflict) string
 		cluster += " -n " + declared.namespace
 	}
 	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. "+
-		"Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig %s > $WORKLOAD`, then run: kubectl --kubeconfig $WORKLOAD taint node %s %s:%s-",
+		"Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig %s > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node %s %s:%s-",
 		declared.In, cluster, node, c.Key, c.Effect)
 }

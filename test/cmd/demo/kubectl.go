@@ -52,7 +52,7 @@ func errText(err error) string {
 func (s *scenario) showKubectl(ctx context.Context, kubeconfig string, args ...string) error {
 	command := "kubectl " + strings.Join(args, " ")
 	if kubeconfig == s.cluster {
-		command = "kubectl --kubeconfig $WORKLOAD " + strings.Join(args, " ")
+		command = `kubectl --kubeconfig "$WORKLOAD" ` + strings.Join(args, " ")
 	}
 	s.printf("$ %s", command)
 	out, err := s.runKubectl(ctx, kubeconfig, args...)

@@ -89,7 +89,7 @@ func deployToPool(name string) func(Gomega) []string {
 		Spec:       appsv1.DeploymentSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: template},
 	})).To(Succeed())
 	DeferCleanup(func() { // The workload cluster has no garbage collector.
-		admin.Runs("for kind in deployments replicasets pods; do kubectl --kubeconfig $WORKLOAD delete $kind -l app=" + name + "; done")
+		admin.Runs("for kind in deployments replicasets pods; do kubectl --kubeconfig \"$WORKLOAD\" delete $kind -l app=" + name + "; done")
 	})
 
 	return func(g Gomega) (nodes []string) {
