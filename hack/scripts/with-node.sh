@@ -4,7 +4,7 @@ set -euo pipefail
 
 major=22
 # The go command ignores directories that start with an underscore.
-prefix="$(cd "$(dirname "$0")/../.." && pwd)/bin/_node-$major"
+prefix="$(CDPATH='' cd "$(dirname "$0")/../.." && pwd)/bin/_node-$major"
 export PATH="$prefix/bin:$PATH"
 
 installed=$(node --print 'process.versions.node.split(".")[0]' 2> /dev/null || echo 0)
