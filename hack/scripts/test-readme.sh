@@ -12,6 +12,7 @@ if (($# == 0)); then
   cd "$work/my projects/caap5spot"
 
   unset MAKEFLAGS MAKELEVEL SERVERS # A new user has none of the calling target's settings.
+  unset ZONEINFO # It would replace the time zones that the next command hides.
   unshare --mount sh -ec '
     if [ -d /usr/share/zoneinfo ]; then mount -t tmpfs none /usr/share/zoneinfo; fi
     exec setpriv --bounding-set=-sys_admin --inh-caps=-sys_admin hack/scripts/test-readme.sh restricted'
