@@ -75,7 +75,7 @@ var _ = It("The guide to lending hosts keeps other Pods off the hosts, and repla
 	DeferCleanup(func() {
 		run("kubectl delete -f hosts.yaml")
 		run("kubectl delete -f shared.yaml")
-		run("kubectl --kubeconfig $WORKLOAD delete pod job --ignore-not-found --force")
+		run(`kubectl --kubeconfig "$WORKLOAD" delete pod job --ignore-not-found --force`)
 	})
 	run(startJob)
 	node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-001"}})
