@@ -60,17 +60,19 @@ func TestReportCountsTheTestsAndSpecsThatRan(t *testing.T) {
 {"Action":"pass","Package":"m/b","Test":"TestB"}
 {"Action":"skip","Package":"m/b","Test":"TestC"}
 `), &out, nil, nil)).To(Succeed())
-	g.Expect(out.String()).To(ContainSubstring("\nran 2 Go tests and 15 Ginkgo specs in "))
+	g.Expect(out.String()).To(HavePrefix("skip\tm/b\tTestC: \nran 2 Go tests and 15 Ginkgo specs in "))
 }
 
 func TestReportNamesASkippedTestAndItsReason(t *testing.T) {
+	g := NewWithT(t)
 	var out strings.Builder
-	_ = report(strings.NewReader(`{"Action":"start","Package":"m/a"}
+	err := report(strings.NewReader(`{"Action":"start","Package":"m/a"}
 {"Action":"output","Package":"m/a","Test":"TestA","Output":"    a_test.go:7: this process may not mount\n"}
 {"Action":"output","Package":"m/a","Test":"TestA","Output":"--- SKIP: TestA (0.00s)\n"}
 {"Action":"skip","Package":"m/a","Test":"TestA"}
 `), &out, nil, nil)
-	NewWithT(t).Expect(out.String()).To(HavePrefix("skip\tm/a\tTestA: this process may not mount\n"))
+	g.Expect(err).To(MatchError(errNothingRan))
+	g.Expect(out.String()).To(HavePrefix("skip\tm/a\tTestA: this process may not mount\n"))
 }
 
 func TestReportNoticesAFocusThatMatchesNoSpec(t *testing.T) {
