@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -51,9 +52,10 @@ const (
 
 	// skipUninstallHint tells users how to give up on an uninstall that cannot finish.
 	skipUninstallHint = "If the uninstall cannot finish, delete the Cluster or set spec.deletionPolicy to Orphan"
-	// fixSpecHint is the advice for a failing uninstall. It suggests fixing the spec before resorting to
+	// fixCauseHint is the advice for a failing uninstall. It suggests fixing the cause before resorting to
 	// deletionPolicy Orphan, which can leave Nodes with a broken agent and unable to start Pods.
-	fixSpecHint = "If the spec is the cause, fix it in this AetherInstallation. " + skipUninstallHint
+	fixCauseHint = "If a quota or a policy rejects the Pods, exempt the namespace " + agent.Namespace + " from it. " +
+		"If the spec is the cause, fix it in this AetherInstallation. " + skipUninstallHint
 )
 
 // summarizedConditions are the conditions that Ready summarizes, in order of precedence.
@@ -69,7 +71,7 @@ func (s *scope) markNotApplied(reason, message string) {
 
 func (s *scope) markApplyFailed(message string) {
 	if s.deleting {
-		message += ". " + fixSpecHint
+		message += ". " + fixCauseHint
 	}
 	s.markNotApplied(v1alpha1.ApplyFailedReason, message)
 }

@@ -48,7 +48,8 @@ var _ = It("An uninstall whose Pods a quota rejects stops one of six agents, and
 	}).Should(MatchError(ContainSubstring("failed quota: team")))
 
 	Expect(env.Client.Delete(ctx, i)).To(Succeed())
-	Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(ContainSubstring("failed quota: team"))
+	Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(
+		And(ContainSubstring("failed quota: team"), ContainSubstring("exempt the namespace aether-system")))
 	pods := &corev1.PodList{}
 	Expect(c.Client.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name})).To(Succeed())
 	Expect(pods.Items).To(HaveLen(5))
