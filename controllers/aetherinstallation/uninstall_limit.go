@@ -65,11 +65,7 @@ func uninstallLimit(next *appsv1.DaemonSet, inv *inventory, rendered *appsv1.Dae
 
 		// While a reachable Node waits for its cleanup, the uninstall Pods may be at fault, so no further agent must stop.
 		// Otherwise, the limit is computed again, because Nodes that have since joined or gone down may have used it up.
-		recordComplete := parseParent(inv.parent).nodeRecordComplete
-		waiting := nodeNames(snapshot.nodes, func(node *corev1.Node) bool {
-			return lacksAgent(node) && !gate.IsUnreachable(node) && mustBeCleaned(node, recordComplete, rendered, snapshot)
-		})
-		if len(waiting) > 0 || hasAgent.Len() == 0 {
+		if len(nodesBlockedByUninstall(next, inv, rendered, snapshot)) > 0 || hasAgent.Len() == 0 {
 			return *applied
 		}
 	}
