@@ -183,3 +183,14 @@ func TestReconcileUninstallsFromTheCNIDirsOfAnAdoptedKustomizeBase(t *testing.T)
 	f.uninstall()
 	f.Expect(aether.CleanupDirs(f.agents())).To(Equal([]agent.Folders{usual}))
 }
+
+func TestReconcileNamesANodeThatAnUninstallHasLeftWithoutAPod(t *testing.T) {
+	f := newInstalledFixture(t)
+	f.uninstall()
+	message := func() string { return conditions.GetMessage(f.installation(), v1alpha1.ReadyCondition) }
+	f.Expect(message()).NotTo(ContainSubstring("cannot start"), "the agent still runs")
+
+	f.deleteAgentPods()
+	f.reconcile()
+	f.Expect(message()).To(HavePrefix("Uninstalling Aether from Nodes a: new Pods cannot start on a; "))
+}

@@ -20,6 +20,7 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -113,6 +114,13 @@ func TestNodesAwaitingUninstall(t *testing.T) {
 			g.Expect(slices.Contains(nodesAwaitingUninstall(inv, findAgents(rendered), snapshot), "a")).To(Equal(row.wait))
 		})
 	}
+}
+
+func TestReportCleanupRequeuesForTheWarning(t *testing.T) {
+	s := &scope{installation: &v1alpha1.AetherInstallation{}}
+	s.installation.DeletionTimestamp = new(metav1.NewTime(time.Now().Add(-time.Minute)))
+	s.reportCleanup([]string{"a"}, nil)
+	NewWithT(t).Expect(s.result.RequeueAfter).To(And(BeNumerically(">", 0), BeNumerically("<=", time.Minute)))
 }
 
 func TestNodesPossiblyMissed(t *testing.T) {

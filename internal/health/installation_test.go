@@ -36,12 +36,12 @@ func TestJudgeObjectNamesTheCauseWhileNoAgentIsReady(t *testing.T) {
 		want        Finding
 	}{
 		"a normal start":             {0, time.Minute, "", Progressing.Because("Starting", cause)},
-		"a late start":               {0, firstAgentLimit, "", Warning.Because("Starting", withdrawHint+cause)},
+		"a late start":               {0, noAgentLimit, "", Warning.Because("Starting", withdrawHint+cause)},
 		"an overdue start":           {0, time.Hour, "", Problem.Because("Starting", withdrawHint+cause)},
-		"one late Node":              {1, firstAgentLimit, "", Progressing.Because("Starting", cause)},
+		"one late Node":              {1, noAgentLimit, "", Progressing.Because("Starting", cause)},
 		"bypassed Pods":              {0, time.Minute, "PodsBypassed", Warning.Because("Starting", withdrawHint+cause)},
 		"bypassed Pods and an agent": {1, time.Minute, "PodsBypassed", Warning.Because("PodsBypassed", "")},
-		"a pause":                    {0, firstAgentLimit, "Paused", Warning.Because("Paused", "")},
+		"a pause":                    {0, noAgentLimit, "Paused", Warning.Because("Paused", "")},
 	} {
 		i := &v1alpha1.AetherInstallation{}
 		i.Status.Agents = v1alpha1.AgentCount{Desired: new(int32(2)), Ready: &row.readyAgents}
@@ -74,5 +74,33 @@ func TestJudgeObjectAddsTheCauseOfUnreadyAgentsToBypassedPods(t *testing.T) {
 			{Type: "PodsBypassed", Status: metav1.ConditionTrue, Reason: "PodsBypassed", Message: advice},
 		}
 		NewWithT(t).Expect(JudgeObject(i, began.Add(row.age))).To(Equal(row.want), name)
+	}
+}
+
+func TestJudgeObjectWarnsAboutALateUninstall(t *testing.T) {
+	now := time.Now()
+	const cause = "new Pods cannot start on a"
+	for name, row := range map[string]struct {
+		status           metav1.ConditionStatus
+		deleted, unready time.Duration
+		fault            string
+		want             Finding
+	}{
+		"a normal cleanup":               {metav1.ConditionFalse, time.Minute, time.Minute, "", Progressing.Because("Removing", cause)},
+		"a late cleanup":                 {metav1.ConditionFalse, noAgentLimit, noAgentLimit, "", Warning.Because("Removing", cause)},
+		"an overdue cleanup":             {metav1.ConditionFalse, time.Hour, time.Hour, "", Problem.Because("Removing", cause)},
+		"a cleanup after a slow update":  {metav1.ConditionFalse, time.Minute, 5 * time.Minute, "", Progressing.Because("Removing", cause)},
+		"a cleanup after an outage":      {metav1.ConditionFalse, time.Hour, time.Minute, "", Progressing.Because("Removing", cause)},
+		"bypassed Pods":                  {metav1.ConditionFalse, noAgentLimit, noAgentLimit, "PodsBypassed", Warning.Because("Removing", cause)},
+		"a pause":                        {metav1.ConditionFalse, noAgentLimit, noAgentLimit, "Paused", Warning.Because("Paused", "")},
+		"clean Nodes and a slow removal": {metav1.ConditionUnknown, noAgentLimit, noAgentLimit, "", Progressing.Because("Removing", cause)},
+	} {
+		i := &v1alpha1.AetherInstallation{}
+		i.DeletionTimestamp = new(metav1.NewTime(now.Add(-row.deleted)))
+		i.Status.Conditions = []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: row.status, Reason: "Removing", Message: cause, LastTransitionTime: metav1.NewTime(now.Add(-row.unready))},
+			{Type: row.fault, Status: metav1.ConditionTrue, Reason: row.fault},
+		}
+		NewWithT(t).Expect(JudgeObject(i, now)).To(Equal(row.want), name)
 	}
 }

@@ -25,6 +25,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
@@ -132,8 +133,9 @@ func judgeBooking(b *v1alpha1.Booking, now time.Time) Finding {
 }
 
 const (
-	// firstAgentLimit is how long Aether may have no Ready agent on any Node before that is a Warning.
-	firstAgentLimit = 2 * time.Minute
+	// noAgentLimit is how long Aether may have no Ready agent on any Node, or may take to clean the Nodes after it has
+	// stopped their agents, before that is a Warning.
+	noAgentLimit = 2 * time.Minute
 	// withdrawHint precedes the cause, which can be longer than a verdict.
 	withdrawHint = "New Nodes can stay gated until an agent is Ready. To withdraw Aether, remove the Cluster's label that the AetherAddon selects, " +
 		"or delete the AetherAddon. Cause: "
@@ -150,10 +152,16 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 	f := Judge(i.Status.Conditions, nil, now)
 
 	hasNoAgent := ready.Status == metav1.ConditionFalse && ready.Reason == v1alpha1.StartingReason && ptr.Deref(i.Status.Agents.Ready, 1) == 0
-	isLate := now.Sub(ready.LastTransitionTime.Time) >= firstAgentLimit
+	isLate := !now.Before(NoAgentDeadline(i))
 	// Recreating bypassed Pods cannot help without an agent, so the cause replaces that advice.
 	if hasNoAgent && !f.IsPause() && (isLate || f.NeedsAttention()) {
 		return max(f.Health, Warning).Because(ready.Reason, withdrawHint+ready.Message)
+	}
+
+	// The Nodes of a late uninstall start no Pods, so their message also replaces the advice for bypassed Pods.
+	isCleaningNodes := ready.Status == metav1.ConditionFalse && ready.Reason == v1alpha1.RemovingReason
+	if isCleaningNodes && !f.IsPause() && isLate {
+		return max(f.Health, Warning).Because(ready.Reason, ready.Message)
 	}
 
 	// The advice for bypassed Pods is to wait for the agents, so add what they are waiting for.
@@ -161,6 +169,12 @@ func judgeInstallation(i *v1alpha1.AetherInstallation, now time.Time) Finding {
 		f.Message += ". The agents are not Ready: " + conditions.GetMessage(i, v1alpha1.AgentsReadyCondition)
 	}
 	return f
+}
+
+// NoAgentDeadline returns the time from which a start without any Ready agent, or the cleanup of the Nodes, is a Warning.
+func NoAgentDeadline(i *v1alpha1.AetherInstallation) time.Time {
+	deleted := ptr.Deref(i.DeletionTimestamp, metav1.Time{}) // Ready can be False long before an uninstall.
+	return instants.Latest(readyOf(i).LastTransitionTime.Time, deleted.Time).Add(noAgentLimit)
 }
 
 // WaitsToStart reports whether an installation that is not Ready for this reason only waits for its turn in a rollout,

@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
@@ -53,9 +54,13 @@ var _ = It("An uninstall whose Pods a quota rejects stops one of six agents, and
 	pods := &corev1.PodList{}
 	Expect(c.Client.List(ctx, pods, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name})).To(Succeed())
 	Expect(pods.Items).To(HaveLen(5))
+	blocked := sets.New("a", "b", "c", "d", "e", "f")
 	for _, pod := range pods.Items {
 		Expect(gate.IsAgentReady(&pod)).To(BeTrue(), pod.Spec.NodeName)
+		blocked.Delete(pod.Spec.NodeName)
 	}
+	Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(
+		ContainSubstring("new Pods cannot start on %s; ", sets.List(blocked)[0]))
 
 	expectations.Delete(ctx, c.Client, quota)
 	Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), dumpStatus(i))
