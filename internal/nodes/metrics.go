@@ -21,9 +21,11 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // taintDelay measures how long a Node was Ready without its declared taints.
@@ -36,11 +38,12 @@ var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 
 func init() { metrics.Registry.MustRegister(taintDelay) }
 
-// observeInitialTaintDelay records the time from the Node becoming Ready until now. previousReason is the reason of
-// NodeTainted before the write. The delay is recorded only if the taints were waiting for the Node to join
-// or become Ready, not after a spec change or drift.
-func observeInitialTaintDelay(previousReason string, node *corev1.Node, now time.Time) {
-	if previousReason != v1alpha1.NoNodeYetReason && previousReason != v1alpha1.NodeNotReadyReason {
+// observeInitialTaintDelay records the time from the Node becoming Ready until now. object and node are the versions
+// before the write. Only the first taints of a Node count, and not a write after a spec change or drift.
+//
+// The status need not say that the taints are waiting: it can still be postponed, or report an outage.
+func observeInitialTaintDelay(object conditions.Getter, node *corev1.Node, now time.Time) {
+	if taints.WasApplied(node) || decide.ReportsTainted(object) {
 		return
 	}
 	for _, c := range node.Status.Conditions {
