@@ -98,6 +98,8 @@ type clusterState struct {
 	bypassed bypassedPods
 	// diagnoses holds the last known reason why each DaemonSet or Deployment is not Ready, by name.
 	diagnoses map[string]diagnosis
+	// nextPodRetry is zero while no Node lacks its agent Pod.
+	nextPodRetry time.Time
 }
 
 func newClusterState() *clusterState {

@@ -181,7 +181,9 @@ func (f *fixture) rollOut() {
 	pod.Spec.NodeName = "a"
 	f.Expect(f.live.Create(f.ctx, pod)).To(Succeed())
 
-	ds.Status = appsv1.DaemonSetStatus{ObservedGeneration: ds.Generation, DesiredNumberScheduled: 1, UpdatedNumberScheduled: 1, NumberAvailable: 1, NumberReady: 1}
+	ds.Status = appsv1.DaemonSetStatus{
+		ObservedGeneration: ds.Generation, DesiredNumberScheduled: 1, CurrentNumberScheduled: 1, UpdatedNumberScheduled: 1, NumberAvailable: 1, NumberReady: 1,
+	}
 	f.Expect(f.live.Status().Update(f.ctx, ds)).To(Succeed())
 }
 

@@ -95,7 +95,7 @@ func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 }
 
 // reportWorkloads sets status.agents, AgentsReady, GuardReady and PodsBypassed, and decides whether the rollout is
-// done with this Cluster.
+// done with this Cluster. It also has missing agent Pods retried.
 func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *inventory) {
 	guardReady := r.reportGuard(ctx, s, inv.guard())
 	ds := inv.agents()
@@ -111,6 +111,8 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to find the Pods that run without Aether")
 		s.requeueAfter(nodeRecheckInterval)
 	}
+
+	r.retryMissingPods(ctx, s, ds, time.Now())
 
 	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
 	s.requeueAfter(remaining)
