@@ -21,7 +21,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
@@ -38,12 +37,12 @@ var taintDelay = prometheus.NewHistogram(prometheus.HistogramOpts{
 
 func init() { metrics.Registry.MustRegister(taintDelay) }
 
-// observeInitialTaintDelay records the time from the Node becoming Ready until now. object and node are the versions
-// before the write. Only the first taints of a Node count, and not a write after a spec change or drift.
+// observeInitialTaintDelay records the time from the Node becoming Ready until now. node is the version before
+// the write. Only the first taints of a Node count, and not a write after a spec change or drift.
 //
 // The status need not say that the taints are waiting: it can still be postponed, or report an outage.
-func observeInitialTaintDelay(object conditions.Getter, node *corev1.Node, now time.Time) {
-	if taints.WasApplied(node) || decide.ReportsTainted(object) {
+func observeInitialTaintDelay(in decide.Input, node *corev1.Node, now time.Time) {
+	if taints.WasApplied(node) || decide.ReportsTainted(in.Object) || in.DeclaredLate {
 		return
 	}
 	for _, c := range node.Status.Conditions {

@@ -42,7 +42,7 @@ func TestObserveInitialTaintDelayMeasuresFromReady(t *testing.T) {
 	node.Status.Conditions[0].LastTransitionTime = metav1.NewTime(now.Add(-3 * time.Second))
 
 	before := readTaintDelay(g).GetSampleSum()
-	observeInitialTaintDelay(fixtures.Input().Object, node, now)
+	observeInitialTaintDelay(fixtures.Input(), node, now)
 	g.Expect(readTaintDelay(g).GetSampleSum()).To(BeNumerically("~", before+3, 0.001))
 }
 
