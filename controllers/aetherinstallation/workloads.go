@@ -95,7 +95,7 @@ func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 }
 
 // reportWorkloads sets status.agents, AgentsReady, GuardReady and PodsBypassed, and decides whether the rollout is
-// done with this Cluster. It also has missing agent Pods retried.
+// done with this Cluster. It also makes Kubernetes retry the agent Pods that are missing.
 func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *inventory) {
 	guardReady := r.reportGuard(ctx, s, inv.guard())
 	ds := inv.agents()
