@@ -79,7 +79,7 @@ var programs = map[string]func(context.Context, *rest.Config) error{
 	"v0.1.5-single": v015.RunNodeGates, "v0.1.6": v016.Run,
 	// These added nothing to the API of the controllers.
 	"v0.1.7": v016.Run, "v0.1.8": v016.Run, "v0.1.9": v016.Run, "v0.1.10": v016.Run, "v0.1.11": v016.Run, "v0.1.12": v016.Run,
-	"v0.1.13": v016.Run, "v0.1.14": v016.Run,
+	"v0.1.13": v016.Run, "v0.1.14": v016.Run, "v0.1.15": v016.Run,
 	"own-reader": runWithOwnReader,
 }
 
