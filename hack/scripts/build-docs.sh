@@ -34,7 +34,7 @@ mkdir -p "$book/src"
 cp hack/book/* "$book"
 summary > "$book/src/SUMMARY.md"
 
-mapfile -t pages < <(find README.md CONTRIBUTING.md SECURITY.md docs -name '*.md' | sort)
+mapfile -t pages < <(find README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md docs -name '*.md' | sort)
 echo "checking the contents and the links of ${#pages[@]} pages"
 status=0
 for page in "${pages[@]}"; do

@@ -125,16 +125,16 @@ func Parse(name, text string) *Page {
 	return page
 }
 
-// All reads README.md, every page below docs/, and the examples.
+// All reads README.md, CHANGELOG.md, every page below docs/, and the examples.
 func All() ([]*Page, error) {
 	root, err := binaries.Repository()
 	if err != nil {
 		return nil, err
 	}
-	readme, err := Read("README.md")
-	pages := []*Page{readme}
-	for _, dir := range []string{"docs", "examples"} {
-		err = errors.Join(err, filepath.WalkDir(filepath.Join(root, dir), func(file string, _ fs.DirEntry, err error) error {
+
+	var pages []*Page
+	for _, path := range []string{"README.md", "CHANGELOG.md", "docs", "examples"} {
+		err = errors.Join(err, filepath.WalkDir(filepath.Join(root, path), func(file string, _ fs.DirEntry, err error) error {
 			if ext := filepath.Ext(file); err != nil || ext != ".md" && ext != ".yaml" {
 				return err
 			}

@@ -42,7 +42,7 @@ import (
 func forEachMatch(t *testing.T, pattern string, expect func(g Gomega, found []string, file string)) {
 	t.Helper()
 	g, tried := NewWithT(t), 0
-	for _, folder := range []string{"README.md", "docs/*.md", "docs/*/*.md", "examples/*.yaml", "templates/*.yaml"} {
+	for _, folder := range []string{"README.md", "CHANGELOG.md", "docs/*.md", "docs/*/*.md", "examples/*.yaml", "templates/*.yaml"} {
 		files, err := filepath.Glob("../../" + folder)
 		g.Expect(err).NotTo(HaveOccurred())
 		for _, file := range files {

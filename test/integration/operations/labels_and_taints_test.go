@@ -111,7 +111,7 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("can get copies of the templates of its pool before a rollback", func() {
-		command := scripts(olderReleasesPage, "From v0.1.7 to v0.1.8 and back")[0]
+		command := scripts(changelogPage, "v0.1.8")[0]
 		run(strings.NewReplacer("CLUSTER", cluster.Name, "POOL", "first", "COPY", "copy").Replace(command))
 		sm := environment.Follower(cluster.Name, "copier", "first", environment.NeverOpen())
 		sm.Spec.TemplatesFrom = nil
@@ -193,7 +193,7 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 	expectUnchangedBy(later)
 
 	By("starting the next Machine")
-	run(strings.ReplaceAll(scripts(olderReleasesPage, "From v0.1.9 to v0.1.10 and back")[0], "NAME", name))
+	run(strings.ReplaceAll(scripts(changelogPage, "v0.1.10")[0], "NAME", name))
 	Expect(nodes()).To(BeEmpty())
 	run("kubectl 5spot resume " + name)
 	expectTaintsOfPool()

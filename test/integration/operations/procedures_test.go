@@ -41,9 +41,9 @@ import (
 )
 
 const (
-	upgradePage       = "operations/upgrade.md"
-	olderReleasesPage = "reference/older-releases.md"
-	backupPage        = "operations/backup.md"
+	upgradePage   = "operations/upgrade.md"
+	changelogPage = "../CHANGELOG.md"
+	backupPage    = "operations/backup.md"
 )
 
 const gatePolicy = "caap5spot-system-nodegate-authorization"

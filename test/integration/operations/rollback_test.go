@@ -62,7 +62,7 @@ var _ = It("The plugin reports that the documented command has deleted the CRD o
 	const book = "kubectl 5spot book " + clusterName + " --for 2h"
 	developer.Runs(book)
 
-	run(scripts(olderReleasesPage, "From v0.1.3 to v0.1.4 and back")[0])
+	run(scripts(changelogPage, "v0.1.4")[0])
 	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
 })
 

@@ -54,16 +54,7 @@ func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(versions).To(ContainElement("v0.1.0"))
 	g.Expect(versions[0]).To(Equal(Latest))
-
-	var headings []string
-	next := "this version"
-	for _, version := range versions {
-		headings = append(headings, "From "+version+" to "+next+" and back")
-		next = version
-	}
-
-	g.Expect(sectionsOf(g, Page)).To(Equal(headings[:1]))
-	g.Expect(sectionsOf(g, "docs/reference/older-releases.md")).To(Equal(append(headings[1:], "Identify a release by its CRDs")))
+	g.Expect(sectionsOf(g, "CHANGELOG.md")).To(Equal(append([]string{"Next release"}, versions...)))
 }
 
 func TestUnpackRejectsAnUnknownVersion(t *testing.T) {
