@@ -21,6 +21,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
@@ -37,9 +38,7 @@ func TestParseParentReadsReleasedApplySet(t *testing.T) {
 func checkStoredApplySet(t *testing.T, file string, cniDirs []agent.Folders) {
 	const consequence = "obsolete objects would not be pruned after an upgrade or rollback"
 	g, configMap := NewWithT(t), &corev1.ConfigMap{}
-	stored, err := os.ReadFile("../../hack/compatibility/released/stored/" + file)
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(yaml.UnmarshalStrict(stored, configMap)).To(Succeed())
+	readStored(g, file, configMap)
 	g.Expect((&inventory{parent: configMap}).recordedCNIDirs()).To(Equal(cniDirs))
 	p := parseParent(configMap)
 	g.Expect(p.nodeRecordComplete).To(BeFalse())
@@ -52,4 +51,20 @@ func checkStoredApplySet(t *testing.T, file string, cniDirs []agent.Folders) {
 	g.Expect(p.matches(configMap)).To(BeTrue(), consequence)
 	g.Expect(parseParent(configMap)).To(Equal(p))
 	g.Expect((&inventory{parent: configMap}).recordedCNIDirs()).To(HaveLen(1))
+}
+
+// v0.1.15 wrote these objects on a real API server while a Node lacked its agent Pod.
+func TestAppliedDigestFindsNoDriftInADaemonSetThatAReleaseRetried(t *testing.T) {
+	g, ds, parent := NewWithT(t), &appsv1.DaemonSet{}, &corev1.ConfigMap{}
+	readStored(g, "v0.1.15/retried-daemonset.yaml", ds)
+	readStored(g, "v0.1.15/applyset.yaml", parent)
+
+	g.Expect(ds.Annotations).To(HaveKey(retriedAtAnnotation))
+	g.Expect(appliedDigest(ds)).To(Equal((&inventory{parent: parent}).recordedDigest(agentsID)))
+}
+
+func readStored(g Gomega, file string, object any) {
+	stored, err := os.ReadFile("../../hack/compatibility/released/stored/" + file)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(yaml.UnmarshalStrict(stored, object)).To(Succeed())
 }
