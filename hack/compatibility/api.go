@@ -17,141 +17,105 @@ limitations under the License.
 package main
 
 import (
-	"errors"
-	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"go/types"
+	"path"
+	"path/filepath"
 	"strings"
 
 	"golang.org/x/exp/apidiff"
-	"golang.org/x/tools/txtar"
+	"golang.org/x/tools/go/packages"
 )
 
-// api compares the exported Go API of two versions.
-type api struct {
-	// others imports the packages that the declarations depend on.
-	others types.Importer
-	// libraries holds the public packages of the working tree.
-	libraries []*types.Package
-	// moved is like [movedPackages].
-	moved map[string][]string
+// goModule lists the packages of one Go module that the documentation offers for import.
+type goModule struct {
+	// dir is relative to the root of the repository.
+	dir string
+	// packages are relative to dir.
+	packages []string
 }
 
-// declarations returns the exported declarations of the public packages, without function bodies, as a txtar
-// archive with one file per package.
-func (a *api) declarations() (string, error) {
-	libraries, _, err := public()
-	if err != nil {
-		return "", err
-	}
-	if a.others, err = compiled(libraries); err != nil {
-		return "", err
-	}
-	for _, path := range libraries {
-		p, err := a.others.Import(path)
-		if err != nil {
-			return "", err
-		}
-		a.libraries = append(a.libraries, p)
-	}
-	return declareAll(a.libraries)
+// documentedModules matches the table of packages in docs/development/releasing.md.
+var documentedModules = []goModule{
+	{".", []string{"api/v1alpha1", "controllers", "exp/extension", "agent/server", "agent/socket", "agent/cmd/aether-agent/app"}},
+	{"test/conformance", []string{".", "assertions"}},
 }
 
-// exposed returns the result of [listExposed] for the packages that [api.declarations] has loaded.
-func (a *api) exposed() (string, error) { return listExposed(a.libraries), nil }
-
-// declareAll returns an archive with the exported declarations of each package.
-func declareAll(all []*types.Package) (string, error) {
-	archive, exporters := &txtar.Archive{}, reexporters(all)
-	for _, p := range all {
-		text, err := declare(p, exporters)
-		if err != nil {
-			return "", fmt.Errorf("%s: %w", p.Path(), err)
-		}
-		archive.Files = append(archive.Files, txtar.File{Name: p.Path(), Data: text})
-	}
-	return string(txtar.Format(archive)), nil
+// onlyType names the single documented type of a package whose other names can change freely.
+var onlyType = map[string]string{
+	"exp/extension": "Options", // It is a field of controllers.Options.
 }
 
-// breaks returns the incompatible changes between two archives of declarations. These include references from the
-// old API to types that no longer exist. A new name in the plugin is an error, which intended.txt cannot accept.
-func (a *api) breaks(was, is string) ([]string, error) {
-	before := newSource(was, movedImporter{current: a.others, moved: a.moved})
-	now := newSource(is, a.others)
-	for _, file := range txtar.Parse([]byte(was)).Files {
-		if now.texts[file.Name] == nil {
-			before.problems = append(before.problems, short(file.Name)+": the package was removed")
-			continue
-		}
-		changes, err := comparePackage(file.Name, before, now)
+// apiBreaks returns the incompatible changes of the documented Go packages.
+func apiBreaks(releaseRoot, currentRoot string) ([]string, error) {
+	var breaks []string
+	for _, m := range documentedModules {
+		was, err := m.load(releaseRoot)
 		if err != nil {
 			return nil, err
 		}
-		for _, change := range changes {
-			if !change.Compatible {
-				before.problems = append(before.problems, short(file.Name)+": "+change.Message)
-			}
+		is, err := m.load(currentRoot)
+		if err != nil {
+			return nil, err
+		}
+
+		for name := range was {
+			breaks = append(breaks, packageBreaks(name, was[name], is[name])...)
 		}
 	}
-	if len(now.problems) > 0 {
-		return nil, fmt.Errorf("the declarations of the working tree do not compile: %s", strings.Join(now.problems, "; "))
-	}
-	return before.problems, a.checkPluginScope(was, is)
+	return breaks, nil
 }
 
-// comparePackage returns the changes of a package that both sources have.
-func comparePackage(path string, before, now *source) ([]apidiff.Change, error) {
-	old, err := before.Import(path)
+// load returns the documented packages that exist in a tree, by their directory.
+func (m goModule) load(root string) (map[string]*types.Package, error) {
+	var patterns []string
+	for _, name := range m.packages {
+		files, err := filepath.Glob(filepath.Join(root, m.dir, name, "*.go"))
+		if err != nil {
+			return nil, err
+		}
+		if len(files) > 0 {
+			patterns = append(patterns, path.Join(module, m.dir, name))
+		}
+	}
+	if len(patterns) == 0 {
+		return nil, nil
+	}
+
+	loaded, err := load(filepath.Join(root, m.dir), packages.NeedTypes, patterns...)
 	if err != nil {
 		return nil, err
 	}
-	current, err := now.Import(path)
-	if err != nil {
-		return nil, err
+	byDir := map[string]*types.Package{}
+	for _, p := range loaded {
+		byDir[strings.TrimPrefix(p.PkgPath, module+"/")] = p.Types
 	}
-	return apidiff.Changes(old, current).Changes, nil
+	return byDir, nil
 }
 
-// short returns a package path relative to this module, for messages.
-func short(path string) string { return strings.TrimPrefix(path, module+"/") }
+// packageBreaks returns the incompatible changes of one package. current is nil if the package no longer exists.
+func packageBreaks(dir string, release, current *types.Package) []string {
+	if current == nil {
+		return []string{dir + ": the package was removed"}
+	}
 
-// source imports packages from an archive of declarations, and uses another importer for their dependencies.
-type source struct {
-	texts    map[string][]byte
-	others   types.Importer
-	read     map[string]*types.Package
-	problems []string
+	var breaks []string
+	for _, change := range apidiff.Changes(release, current).Changes {
+		if !change.Compatible && isDocumented(dir, change.Message) {
+			breaks = append(breaks, dir+": "+change.Message)
+		}
+	}
+	return breaks
 }
 
-func newSource(text string, others types.Importer) *source {
-	s := &source{texts: map[string][]byte{}, others: others, read: map[string]*types.Package{}}
-	for _, file := range txtar.Parse([]byte(text)).Files {
-		s.texts[file.Name] = file.Data
+// isDocumented reports whether a message of apidiff is about a documented name. A message starts with "Name:",
+// "Type.Member:" or "(*Type).Method:".
+func isDocumented(dir, message string) bool {
+	documented, isLimited := onlyType[dir]
+	if !isLimited {
+		return true
 	}
-	return s
-}
 
-// Import implements types.Importer.
-func (s *source) Import(path string) (*types.Package, error) {
-	text, ours := s.texts[path]
-	if !ours {
-		return s.others.Import(path)
-	}
-	if p := s.read[path]; p != nil {
-		return p, nil
-	}
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, path, text, parser.SkipObjectResolution)
-	if err != nil {
-		return nil, err
-	}
-	config := types.Config{Importer: s, Error: func(err error) {
-		var typeErr types.Error
-		errors.As(err, &typeErr) // Always succeeds. Only use the message, because the position refers to generated text.
-		s.problems = append(s.problems, short(path)+": "+typeErr.Msg)
-	}}
-	s.read[path], _ = config.Check(path, files, []*ast.File{file}, nil)
-	return s.read[path], nil
+	subject, _, _ := strings.Cut(message, ":")
+	typeName, _, _ := strings.Cut(subject, ".")
+	return strings.Trim(typeName, "(*)") == documented
 }

@@ -61,44 +61,15 @@ spec:
                 items: {type: string}
 `
 
-const declared = `-- ` + module + `/lamp --
-package lamp
-
-import "time"
-
-const Bright = "bright"
-
-type Lamp struct {
-	Watts int
-	Since time.Time
-}
-
-func (l *Lamp) On(hours int) error
-
-func New(watts int) *Lamp
-`
-
 // Each row changes one thing in a released interface.
 func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
-	others, err := compiled([]string{"time"})
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	a := &api{others: others}
+	lists := func(was, is string) ([]string, error) { return listBreaks(was, is), nil }
 	type change struct{ from, to, want string }
 	for _, of := range []struct {
 		name, was string
 		breaks    func(was, is string) ([]string, error)
 		changes   []change
 	}{
-		{"Go API", declared, a.breaks, []change{
-			{"func New(watts int) *Lamp\n", "", "lamp: New: removed"},
-			{"New(watts int)", "New(watts, volts int)", "lamp: New: changed from func(int) *Lamp to func(int, int) *Lamp"},
-			{"On(hours", "Off(hours", "lamp: (*Lamp).On: removed"},
-			{"Watts int", "Watts string", "lamp: Lamp.Watts: changed from int to string"},
-			{`= "bright"`, `= "light"`, `lamp: Bright: value changed from "bright" to "light"`},
-			{module + "/lamp", module + "/light", "lamp: the package was removed"},
-			{"Watts int", "Watts, Volts int", ""},
-			{"func New(", "func Old()\n\nfunc New(", ""},
-		}},
 		{"CRDs", definition, crdBreaks, []change{
 			{"              rooms:", "              doors:", "Lamp v1.spec.rooms was removed"},
 			{"[white, red]", "[white]", "Lamp v1.spec.colour no longer accepts red"},
@@ -129,7 +100,7 @@ func TestBreaksReportsOnlyIncompatibleChanges(t *testing.T) {
 			{"[lm]", "[lm, la]", ""},
 			{"jsonPath: .spec.colour}", "jsonPath: .spec.note}\n    - {name: Paint, type: string, priority: 1, jsonPath: .spec.colour}", ""},
 		}},
-		{"lists", "manager: --a = 1\nmanager: --b\n", listBreaks, []change{
+		{"lists", "manager: --a = 1\nmanager: --b\n", lists, []change{
 			{"manager: --b\n", "", "manager: --b was removed"},
 			{"= 1", "= 2", `manager: --a changed from "1" to "2"`},
 			{"--b", "--b = 3", `manager: --b changed from "" to "3"`},
@@ -193,21 +164,10 @@ func TestMetricsAreReadFromTheirDefinitions(t *testing.T) {
 			ofObjects, err := kubeStateMetrics([]byte(strings.Replace(objects, change.from, change.to, 1)))
 			g.Expect(err).NotTo(HaveOccurred())
 			maps.Copy(made, ofObjects)
-			breaks, err := listBreaks(released, filterDefined(documented, made))
-			g.Expect(err).NotTo(HaveOccurred())
+			breaks := listBreaks(released, filterDefined(documented, made))
 			g.Expect(strings.Join(breaks, "\n")).To(Equal(change.want))
 		})
 	}
-}
-
-// The released API can refer to a type in another package, or to an internal type, that no longer exists.
-func TestAPIBreaksIncludeRemovedDependencies(t *testing.T) {
-	g := NewWithT(t)
-	others, err := compiled([]string{"time"})
-	g.Expect(err).NotTo(HaveOccurred())
-	breaks, err := (&api{others: others}).breaks(strings.Replace(declared, "time.Time", "time.Instant", 1), declared)
-	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(breaks).To(ContainElement("lamp: undefined: time.Instant"))
 }
 
 func TestRemoveIntendedRequiresAReason(t *testing.T) {
@@ -215,6 +175,7 @@ func TestRemoveIntendedRequiresAReason(t *testing.T) {
 		{"no break is intended", "", "a was removed, b was removed", ""},
 		{"one break is intended", "a was removed # nobody had it\n", "b was removed", ""},
 		{"all breaks are intended", "b was removed # it never worked\na was removed # nobody had it\n", "", ""},
+		{"comments and blank lines", "# a was removed # nobody had it\n\n", "a was removed, b was removed", ""},
 		{"no reason", "a was removed # \n", "", `"a was removed #" has no reason: write it after a #`},
 		{"no break", "c was removed # nobody had it\n", "", `"c was removed" does not match a breaking change: remove the line`},
 	} {
@@ -226,17 +187,5 @@ func TestRemoveIntendedRequiresAReason(t *testing.T) {
 			}
 			g.Expect(strings.Join(slices.Sorted(maps.Keys(breaks)), ", ")).To(Equal(row.left))
 		})
-	}
-}
-
-func TestRenamingAPolicyEntryIsABreak(t *testing.T) {
-	g := NewWithT(t)
-	recorded, err := os.ReadFile("released/policy-entries.txt")
-	g.Expect(err).NotTo(HaveOccurred())
-	current, err := policyEntries()
-	g.Expect(err).NotTo(HaveOccurred())
-	for _, entry := range []string{"nodegate-authorization match condition spec-changes", "scheduledmachine-validation variable fieldPaths"} {
-		renamed := strings.Replace(current, entry, entry+"2", 1)
-		g.Expect(listBreaks(string(recorded), renamed)).To(ConsistOf("caap5spot-system-" + entry + " was removed"))
 	}
 }

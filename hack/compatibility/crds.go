@@ -20,30 +20,23 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/bounds"
 )
 
 // readCRDs returns all CRDs as one YAML stream.
-func readCRDs() (string, error) {
-	files, err := filepath.Glob("config/crd/bases/*.yaml")
+func readCRDs(root string) (string, error) {
+	files, err := readFiles(root, "config/crd/bases/*.yaml")
 	if err != nil {
 		return "", err
 	}
+
 	var text strings.Builder
-	for _, file := range files {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			return "", err
-		}
+	for _, data := range files {
 		text.Write(data) // Each file starts with a document separator.
 	}
 	return text.String(), nil
@@ -61,14 +54,13 @@ func crdBreaks(was, is string) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	breaks, err := listBreaks(before, now)
+	breaks := listBreaks(before, now)
 	for _, version := range slices.Sorted(maps.Keys(old)) {
 		if schema := current[version]; schema != nil {
-			bounds.Add(old[version]) // These bounds reject only objects that no release could read.
 			breaks = append(breaks, schemaBreaks(version, old[version], schema)...)
 		}
 	}
-	return breaks, err
+	return breaks, nil
 }
 
 // describe parses CRDs. It returns one line for each property outside the schemas, and the schemas by kind and

@@ -17,7 +17,11 @@ limitations under the License.
 package main
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -26,13 +30,9 @@ import (
 	"strings"
 
 	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	"k8s.io/apimachinery/pkg/util/yaml"
 	"sigs.k8s.io/cluster-api/cmd/clusterctl/client/yamlprocessor"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
-	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/image"
-	"github.com/5spot/cluster-api-addon-provider-5spot/hack/pkg/release"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
@@ -40,7 +40,7 @@ import (
 const valueSeparator = " = "
 
 // listBreaks returns the entries of a list that were removed or changed. New entries are compatible.
-func listBreaks(before, now string) ([]string, error) {
+func listBreaks(before, now string) []string {
 	values := parseList(now)
 	var breaks []string
 	for line := range strings.Lines(before) {
@@ -51,7 +51,7 @@ func listBreaks(before, now string) ([]string, error) {
 			breaks = append(breaks, fmt.Sprintf("%s changed from %q to %q", name, value, current))
 		}
 	}
-	return breaks, nil
+	return breaks
 }
 
 // parseList is the inverse of [lines].
@@ -73,30 +73,62 @@ func lines(all map[string]string) string {
 	return text.String()
 }
 
+// readFiles returns the files of a tree that match the patterns, by their path in the repository.
+func readFiles(root string, patterns ...string) (map[string][]byte, error) {
+	tree, files := os.DirFS(root), map[string][]byte{}
+	for _, pattern := range patterns {
+		names, err := fs.Glob(tree, pattern)
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range names {
+			if files[name], err = fs.ReadFile(tree, name); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return files, nil
+}
+
+// referencePage returns the text of a page in docs/reference.
+func referencePage(root, page string) (string, error) {
+	text, err := os.ReadFile(filepath.Join(root, "docs/reference", page))
+	return string(text), err
+}
+
 // table returns a function that lists the first columns of the tables on a page in docs/reference.
-func table(page string, columns int) func() (string, error) {
-	return func() (string, error) {
-		rows, err := doctest.Rows(page, columns)
-		return lines(rows), err
+func table(page string, columns int) func(root string) (string, error) {
+	return func(root string) (string, error) {
+		text, err := referencePage(root, page)
+		return lines(doctest.Rows(text, columns)), err
 	}
 }
 
-// gates lists the manager's feature gates and their defaults.
-func gates() (string, error) {
+// featureGate matches a gate and its default in the description of --feature-gates.
+var featureGate = regexp.MustCompile(`(\w+)=true\\\|false \(\w+ - default=(\w+)\)`)
+
+// featureGates lists the manager's feature gates and their defaults.
+func featureGates(root string) (string, error) {
+	text, err := referencePage(root, "flags.md")
+	if err != nil {
+		return "", err
+	}
+
 	all := map[string]string{}
-	for name, gate := range feature.MutableGates.GetAll() {
-		all[string(name)] = fmt.Sprint(gate.Default)
+	for _, found := range featureGate.FindAllStringSubmatch(text, -1) {
+		all["feature gate "+found[1]] = found[2]
 	}
 	return lines(all), nil
 }
 
-// variables lists the clusterctl variables in the release files and their defaults. A variable without a default
-// is required.
-func variables() (string, error) {
-	files, err := released()
+// variables lists the clusterctl variables of the manager and of the templates, and their defaults. A variable without
+// a default is required.
+func variables(root string) (string, error) {
+	files, err := readFiles(root, "config/manager/*.yaml", "templates/*.yaml")
 	if err != nil {
 		return "", err
 	}
+
 	all := map[string]string{}
 	for file, data := range files {
 		found, err := yamlprocessor.NewSimpleProcessor().GetVariableMap(data)
@@ -115,112 +147,63 @@ func variables() (string, error) {
 
 // variableBreaks returns the variables that were removed or changed, and new required variables in existing files.
 func variableBreaks(before, now string) ([]string, error) {
-	breaks, err := listBreaks(before, now)
+	breaks := listBreaks(before, now)
 	for line := range strings.Lines(now) {
 		file, _, _ := strings.Cut(line, " ")
 		if !strings.Contains(line, valueSeparator) && strings.Contains("\n"+before, "\n"+file+" ") && !strings.Contains("\n"+before, "\n"+strings.TrimSpace(line)) {
 			breaks = append(breaks, strings.TrimSpace(line)+" is new and has no default")
 		}
 	}
-	return breaks, err
+	return breaks, nil
 }
 
-// released returns the release files that clusterctl reads, built from the working tree.
-func released() (map[string][]byte, error) {
-	return release.Files(release.Options{Root: ".", Version: release.NextVersion, Registry: manifests.Registry, Tag: release.DevelopmentTag})
-}
-
-// variable matches string literals that look like environment variable names.
-var variable = regexp.MustCompile(`"([A-Z][A-Z0-9]*_[A-Z0-9_]+)"`)
-
-// environment lists the environment variables that the released binaries read.
-func environment() (string, error) {
-	files, err := sources()
+// policies lists the admission policies with their match conditions and variables, and the bindings. Users never type
+// these names, but an upgrade needs them: Cluster API Operator deletes no policy, and server-side apply keeps an entry
+// that another installer wrote.
+func policies(root string) (string, error) {
+	files, err := readFiles(root, "config/admission/*.yaml", "config/take-over/*.yaml")
 	if err != nil {
 		return "", err
 	}
+
 	all := map[string]string{}
-	for _, file := range files {
-		data, err := os.ReadFile(file)
+	for file, data := range files {
+		names, err := policyNames(data)
 		if err != nil {
-			return "", err
+			return "", fmt.Errorf("%s: %w", file, err)
 		}
-		for _, found := range variable.FindAllStringSubmatch(string(data), -1) {
-			all[found[1]] = ""
+		for _, name := range names {
+			all[name] = ""
 		}
 	}
 	return lines(all), nil
 }
 
-// names lists the images with their binaries, the installable commands, and the release files.
-func names() (string, error) {
-	all := map[string]string{"release file " + release.PluginFile: ""}
-	for _, image := range image.Release() {
-		for _, program := range image.Binaries {
-			all["image "+manifests.Registry+"/"+image.Name+" with "+program.Path] = ""
+// policyNames returns the names in the policies and bindings of a YAML stream.
+func policyNames(data []byte) ([]string, error) {
+	var names []string
+	decoder := yaml.NewYAMLToJSONDecoder(bytes.NewReader(data))
+	for {
+		// Mutating policies and bindings have their names in the same fields.
+		var policy admissionregistrationv1.ValidatingAdmissionPolicy
+		err := decoder.Decode(&policy)
+		if errors.Is(err, io.EOF) {
+			return names, nil
 		}
-	}
-	_, programs, err := public()
-	if err != nil {
-		return "", err
-	}
-	for _, program := range programs {
-		all["program "+program] = ""
-	}
-	files, err := released()
-	for file := range files {
-		all["release file "+file] = ""
-	}
-	return lines(all), err
-}
-
-// policies lists the admission policies and their bindings.
-func policies() (string, error) {
-	all := map[string]string{}
-	for _, object := range config.AdmissionPolicy() {
-		all[object.GetObjectKind().GroupVersionKind().Kind+" "+object.GetName()] = ""
-	}
-	return lines(all), nil
-}
-
-// policyEntries lists the match conditions and variables of the admission policies.
-func policyEntries() (string, error) {
-	all := map[string]string{}
-	for _, object := range config.AdmissionPolicy() {
-		policy, isPolicy := object.(*admissionregistrationv1.ValidatingAdmissionPolicy)
-		if !isPolicy {
+		if err != nil {
+			return nil, err
+		}
+		if policy.GroupVersionKind().Group != admissionregistrationv1.GroupName {
 			continue
 		}
+
+		name := policy.Kind + " " + policy.Name
+		names = append(names, name)
 		for _, condition := range policy.Spec.MatchConditions {
-			all[policy.Name+" match condition "+condition.Name] = ""
+			names = append(names, name+" match condition "+condition.Name)
 		}
-		for _, v := range policy.Spec.Variables {
-			all[policy.Name+" variable "+v.Name] = ""
-		}
-	}
-	return lines(all), nil
-}
-
-// phony matches a .PHONY line of a makefile.
-var phony = regexp.MustCompile(`(?m)^\.PHONY: (.*)$`)
-
-// targets lists the make targets, including those that make help does not show.
-func targets() (string, error) {
-	included, err := filepath.Glob("hack/make/*.mk")
-	if err != nil {
-		return "", err
-	}
-	all := map[string]string{}
-	for _, file := range append(included, "Makefile") {
-		data, err := os.ReadFile(file)
-		if err != nil {
-			return "", err
-		}
-		for _, found := range phony.FindAllStringSubmatch(string(data), -1) {
-			for _, target := range strings.Fields(found[1]) {
-				all["make "+target] = ""
-			}
+		for _, variable := range policy.Spec.Variables {
+			names = append(names, name+" variable "+variable.Name)
 		}
 	}
-	return lines(all), nil
 }

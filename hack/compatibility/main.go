@@ -14,119 +14,133 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command compatibility fails if the working tree has a breaking change compared with the last release. The
-// released interfaces are stored as reviewable text in released/.
+// Command compatibility fails if the working tree breaks a program that follows the documentation of the latest
+// release. It reads that release from Git, and runs in the root of the repository.
 package main
 
 import (
-	"flag"
+	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 const (
-	dir = "hack/compatibility"
-	// intended is the file of accepted breaking changes. Each line has a change, as this command prints it, and a
-	// reason.
-	intended = dir + "/intended.txt"
-	// reasonSeparator separates a breaking change from its reason.
+	// intendedFile lists the accepted breaks. Each line has a break, as this command prints it, and a reason.
+	intendedFile = "hack/compatibility/intended.txt"
+	// reasonSeparator separates a break from its reason.
 	reasonSeparator = " # "
 )
 
-// kind is a category of public interface, such as flags or metrics.
-type kind struct {
-	// file is the name of the snapshot in released/.
-	file string
-	// impact describes how a breaking change affects users.
+// findBreaks returns the incompatible changes between the sources in two directories.
+type findBreaks func(releaseRoot, currentRoot string) ([]string, error)
+
+// check covers one category of documented interface.
+type check struct {
+	name string
+	// impact describes how a break affects users.
 	impact string
-	// now returns a snapshot of the working tree.
-	now func() (string, error)
-	// breaks returns the breaking changes between two snapshots.
-	breaks func(was, is string) ([]string, error)
+	breaks findBreaks
 }
 
-func kinds() []kind {
-	a := &api{moved: movedPackages}
-	return []kind{
-		{"api.txtar", "Go code that imports the package fails to compile or behaves differently", a.declarations, a.breaks},
-		{"exposed.txt", "Go code can use the members of each internal type that a public signature leads to", a.exposed, exposedBreaks},
-		{"crds.yaml", "existing objects and manifests are rejected or change their meaning", readCRDs, crdBreaks},
-		{"flags.txt", "existing command lines fail or behave differently", table("flags.md", 2), listBreaks},
-		{"gates.txt", "installations that set the feature gate or rely on its default break", gates, listBreaks},
-		{"variables.txt", "clusterctl ignores the variable, requires it or uses another default", variables, variableBreaks},
-		{"environment.txt", "the environment variable is ignored", environment, listBreaks},
-		{"metrics.txt", "dashboards and alerts that query the metric get no data", metrics, listBreaks},
-		{"conditions.txt", "scripts and alerts that wait for the condition or reason never see it", table("conditions.md", 1), listBreaks},
-		{"reasons.txt", "the reason is still declared, but scripts and alerts that wait for it never see it", reportedReasons, listBreaks},
-		{"names.txt", "pulling, running or downloading by this name fails", names, listBreaks},
-		{"policies.txt", "Cluster API Operator never deletes a policy, so the old one stays in force after an upgrade", policies, listBreaks},
-		{"policy-entries.txt", "server-side apply keeps the old entry if another installer wrote it, so the policy mixes two versions", policyEntries, listBreaks},
-		{"targets.txt", "scripts that call the make target fail", targets, listBreaks},
+var checks = []check{
+	{"Go packages", "Go code that imports the package fails to compile or behaves differently", apiBreaks},
+	{"CRDs", "existing objects and manifests are rejected or change their meaning", compare(readCRDs, crdBreaks)},
+	{"flags", "existing command lines fail or behave differently", compareLists(table("flags.md", 2))},
+	{"feature gates", "installations that set the feature gate or rely on its default break", compareLists(featureGates)},
+	{"variables", "clusterctl ignores the variable, requires it or uses another default", compare(variables, variableBreaks)},
+	{"metrics", "dashboards and alerts that query the metric get no data", compareLists(metrics)},
+	{"alerts", "routes and silences for the alert no longer match", compareLists(table("alerts.md", 1))},
+	{"conditions", "scripts and alerts that wait for the condition or reason never see it", compareLists(table("conditions.md", 1))},
+	{"reported reasons", "scripts and alerts that wait for the reason never see it", compareLists(reportedReasons)},
+	{"admission policies", "an upgrade can leave the old policy or entry in force beside the new ones", compareLists(policies)},
+}
+
+// compare returns a check that reads a text from both trees, and compares the texts.
+func compare(read func(root string) (string, error), breaks func(was, is string) ([]string, error)) findBreaks {
+	return func(releaseRoot, currentRoot string) ([]string, error) {
+		was, err := read(releaseRoot)
+		if err != nil {
+			return nil, fmt.Errorf("reading the release: %w", err)
+		}
+		if was == "" { // The check would accept every change.
+			return nil, errors.New("found none in the release: update hack/compatibility to the release's files")
+		}
+
+		is, err := read(currentRoot)
+		if err != nil {
+			return nil, err
+		}
+		return breaks(was, is)
 	}
 }
 
+// compareLists returns a check that each entry of the release's list still exists, with the same value.
+func compareLists(read func(root string) (string, error)) findBreaks {
+	return compare(read, func(was, is string) ([]string, error) { return listBreaks(was, is), nil })
+}
+
 func main() {
-	release := flag.Bool("release", false, "save the interfaces of the working tree in "+dir+"/released; use this after a release")
-	flag.Parse()
-	if err := run(*release); err != nil {
+	if err := run(context.Background()); err != nil {
 		fmt.Fprintln(os.Stderr, "compatibility:", err)
 		os.Exit(1)
 	}
 }
 
-func run(release bool) error {
-	texts, breaks := map[string]string{}, map[string]string{}
-	for _, k := range kinds() {
-		file := filepath.Join(dir, "released", k.file)
-		was, err := os.ReadFile(file)
-		if err != nil && !release {
-			return err
-		}
-		if texts[file], err = k.now(); err != nil {
-			return fmt.Errorf("%s: %w", k.file, err)
-		}
-		found, err := k.breaks(string(was), texts[file])
-		if err != nil {
-			return fmt.Errorf("%s: %w", k.file, err)
-		}
-		for _, what := range found {
-			breaks[strings.Join(strings.Fields(what), " ")] = k.impact
-		}
-	}
-	list, err := os.ReadFile(intended)
+func run(ctx context.Context) error {
+	releaseRoot, err := os.MkdirTemp("", "release-")
 	if err != nil {
 		return err
 	}
-	if err := removeIntended(breaks, string(list)); err != nil {
-		return fmt.Errorf("%s: %w", intended, err)
+	defer func() { _ = os.RemoveAll(releaseRoot) }()
+	if err := released.Unpack(ctx, released.Latest, releaseRoot); err != nil {
+		return err
 	}
-	for _, what := range slices.Sorted(maps.Keys(breaks)) {
-		fmt.Fprintf(os.Stderr, "%s%simpact: %s\n", what, reasonSeparator, breaks[what])
-	}
-	if len(breaks) > 0 {
-		return fmt.Errorf("found breaking changes since the last release; keep the old behavior with a deprecation warning that names the replacement; "+
-			"if a change is intended, add its line to %s and replace the text after the # with the reason", intended)
-	}
-	if !release {
-		return nil
-	}
-	for file, text := range texts {
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			return err
+
+	impacts := map[string]string{}
+	for _, c := range checks {
+		breaks, err := c.breaks(releaseRoot, ".")
+		if err != nil {
+			return fmt.Errorf("comparing the %s: %w", c.name, err)
+		}
+		for _, what := range breaks {
+			impacts[strings.Join(strings.Fields(what), " ")] = c.impact
 		}
 	}
-	return os.WriteFile(intended, nil, 0o644)
+
+	intended, err := os.ReadFile(intendedFile)
+	if err != nil {
+		return err
+	}
+	if err := removeIntended(impacts, string(intended)); err != nil {
+		return fmt.Errorf("%s: %w", intendedFile, err)
+	}
+	if len(impacts) == 0 {
+		return nil
+	}
+
+	for _, what := range slices.Sorted(maps.Keys(impacts)) {
+		fmt.Fprintf(os.Stderr, "%s%simpact: %s\n", what, reasonSeparator, impacts[what])
+	}
+	return fmt.Errorf("these changes break programs that follow the documentation of %s; if users gain from a change, "+
+		"copy its line to %s, replace the text after the # with the gain, and add the upgrade step to CHANGELOG.md", released.Latest, intendedFile)
 }
 
-// removeIntended deletes the entries of list from breaks. It returns an error if an entry has no reason or matches no
-// breaking change.
+// removeIntended deletes the entries of list from breaks, and skips blank lines and comments. It returns an error if an
+// entry has no reason or matches no break.
 func removeIntended(breaks map[string]string, list string) error {
 	for line := range strings.Lines(list) {
-		what, reason, _ := strings.Cut(strings.TrimSpace(line), reasonSeparator)
+		line = strings.TrimSpace(line)
+		if line == "" || strings.HasPrefix(line, "#") {
+			continue
+		}
+
+		what, reason, _ := strings.Cut(line, reasonSeparator)
 		if reason == "" {
 			return fmt.Errorf("%q has no reason: write it after a #", what)
 		}

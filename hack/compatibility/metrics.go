@@ -40,20 +40,26 @@ type metric struct {
 
 // metrics lists the documented metrics that the code defines. The reference page alone is not enough, because it
 // is not generated and may still list a renamed metric.
-func metrics() (string, error) {
-	documented, err := table("metrics.md", 2)()
+func metrics(root string) (string, error) {
+	documented, err := table("metrics.md", 2)(root)
 	if err != nil {
 		return "", err
 	}
-	files, err := sources()
+
+	own, err := serverPackages(root)
 	if err != nil {
 		return "", err
+	}
+	var files []string
+	for _, p := range own {
+		files = append(files, p.GoFiles...)
 	}
 	defined, err := metricsInCode(files)
 	if err != nil {
 		return "", err
 	}
-	configuration, err := os.ReadFile("templates/metrics/kube-state-metrics.yaml")
+
+	configuration, err := os.ReadFile(filepath.Join(root, "templates/metrics/kube-state-metrics.yaml"))
 	if err != nil {
 		return "", err
 	}

@@ -19,12 +19,6 @@ package main
 import (
 	"errors"
 	"fmt"
-	"go/importer"
-	"go/token"
-	"go/types"
-	"io"
-	"os"
-	"regexp"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
@@ -33,68 +27,31 @@ import (
 // module is this repository's module path.
 const module = "github.com/5spot/cluster-api-addon-provider-5spot"
 
-// load loads the packages that match the patterns, and fails if any has errors.
-func load(mode packages.LoadMode, patterns ...string) ([]*packages.Package, error) {
-	all, err := packages.Load(&packages.Config{Mode: packages.NeedName | mode}, patterns...)
+// load loads the packages that match the patterns in a directory, and fails if any has errors.
+func load(dir string, mode packages.LoadMode, patterns ...string) ([]*packages.Package, error) {
+	all, err := packages.Load(&packages.Config{Dir: dir, Mode: packages.NeedName | mode}, patterns...)
 	if err == nil && packages.PrintErrors(all) > 0 {
 		err = errors.New("some packages have errors")
 	}
 	if err != nil {
-		return nil, fmt.Errorf("listing packages: %w", err)
+		return nil, fmt.Errorf("loading the packages in %s: %w", dir, err)
 	}
 	return all, nil
 }
 
-var private = regexp.MustCompile(`^` + module + `/(test|hack)(/|$)|/internal(/|$)`)
-
-// public returns the import paths of the libraries and commands outside test/, hack/ and internal/.
-func public() (libraries, programs []string, err error) {
-	all, err := load(0, "./...")
-	for _, p := range all {
-		switch {
-		case private.MatchString(p.PkgPath):
-		case p.Name == "main":
-			programs = append(programs, p.PkgPath)
-		default:
-			libraries = append(libraries, p.PkgPath)
-		}
-	}
-	return libraries, programs, err
-}
-
-// sources returns this module's Go files that are compiled into the public commands.
-func sources() ([]string, error) {
-	_, programs, err := public()
+// serverPackages returns this module's packages that are compiled into the manager or into Aether's binaries. They
+// report all metrics and reasons, which the kubectl plugin only reads.
+func serverPackages(root string) ([]*packages.Package, error) {
+	programs, err := load(root, packages.NeedFiles|packages.NeedImports|packages.NeedDeps, ".", "./agent/cmd/...")
 	if err != nil {
 		return nil, err
 	}
-	all, err := ownPackages(programs)
-	var files []string
-	for _, p := range all {
-		files = append(files, p.GoFiles...)
-	}
-	return files, err
-}
 
-// ownPackages returns this module's packages that are compiled into the programs.
-func ownPackages(programs []string) (own []*packages.Package, err error) {
-	all, err := load(packages.NeedFiles|packages.NeedImports|packages.NeedDeps, programs...)
-	packages.Visit(all, nil, func(p *packages.Package) {
+	var own []*packages.Package
+	for p := range packages.Postorder(programs) {
 		if strings.HasPrefix(p.PkgPath, module) {
 			own = append(own, p)
 		}
-	})
-	return own, err
-}
-
-// compiled returns an importer that reads the compiler's export data for the given packages and their
-// dependencies.
-func compiled(paths []string) (types.Importer, error) {
-	all, err := load(packages.NeedExportFile|packages.NeedImports|packages.NeedDeps, paths...)
-	if err != nil {
-		return nil, err
 	}
-	files := map[string]string{}
-	packages.Visit(all, nil, func(p *packages.Package) { files[p.PkgPath] = p.ExportFile })
-	return importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) { return os.Open(files[path]) }), nil
+	return own, nil
 }

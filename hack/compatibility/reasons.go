@@ -22,26 +22,23 @@ import (
 	"go/token"
 	"go/types"
 	"regexp"
-	"slices"
 	"strings"
 
 	"golang.org/x/tools/go/packages"
 )
 
-// plugin is the kubectl plugin's package. It is skipped, because it only reads the reasons that other programs report.
-const plugin = module + "/cmd/kubectl-5spot"
-
 // reasonName matches the names of the constants for the reasons of conditions and Events.
 var reasonName = regexp.MustCompile(`^[A-Z]\w*(Reason|Event)$`)
 
-// reportedReasons lists the reasons that the manager and Aether's programs use. The generated reference of conditions
-// cannot show that a reason is no longer reported, because it lists the constants, and released constants must stay.
-func reportedReasons() (string, error) {
-	_, programs, err := public()
+// reportedReasons lists the documented reasons that the manager and Aether's binaries report. The generated reference
+// alone is not enough, because it lists the constants, even if no code uses them.
+func reportedReasons(root string) (string, error) {
+	page, err := referencePage(root, "conditions.md")
 	if err != nil {
 		return "", err
 	}
-	own, err := ownPackages(slices.DeleteFunc(programs, func(path string) bool { return path == plugin }))
+
+	own, err := serverPackages(root)
 	if err != nil {
 		return "", err
 	}
@@ -49,15 +46,18 @@ func reportedReasons() (string, error) {
 	for _, p := range own {
 		paths = append(paths, p.PkgPath)
 	}
-	loaded, err := load(packages.NeedSyntax|packages.NeedTypes|packages.NeedTypesInfo, paths...)
+	loaded, err := load(root, packages.NeedSyntax|packages.NeedTypes|packages.NeedTypesInfo, paths...)
 	if err != nil {
 		return "", err
 	}
+
 	all := map[string]string{}
 	for _, p := range loaded {
 		for _, file := range p.Syntax {
 			for _, reason := range reasonsIn(file, p.TypesInfo) {
-				all["the code that reports "+reason] = ""
+				if strings.Contains(page, "\n| `"+reason+"` |") {
+					all["the code that reports "+reason] = ""
+				}
 			}
 		}
 	}

@@ -20,8 +20,8 @@ package main
 type section struct {
 	// text is the heading and the introduction, in Markdown.
 	text string
-	// id is the key under which hack/compatibility records the rows of the table. It must not change after a
-	// release, even if the heading does. Tables that were split after a release share their id.
+	// id is the key under which hack/compatibility compares the rows of the table with the latest release. It must not
+	// change, even if the heading does. Tables that were split after a release share their id.
 	id string
 	// block names a constant. The table lists all constants of the const declaration that contains it.
 	block string

@@ -26,14 +26,12 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// Rows reads the first columns of the tables of a page in docs/reference. Each key is "table ID: first cell",
-// and the value holds the remaining cells. The ID of a table is its second-level heading, unless a table-id
-// comment precedes the table. That comment lets a heading change without changing the keys that
-// hack/compatibility has recorded.
-func Rows(page string, columns int) (map[string]string, error) {
-	text, err := readFile("docs/reference/" + page)
+// Rows returns the first columns of the tables of a reference page. Each key is "table ID: first cell", and the value
+// holds the remaining cells. The ID of a table is its second-level heading, unless a table-id comment precedes the
+// table. That comment lets a heading change without changing the keys that hack/compatibility compares.
+func Rows(text string, columns int) map[string]string {
 	rows, tableID := map[string]string{}, ""
-	for line := range strings.Lines(string(text)) {
+	for line := range strings.Lines(text) {
 		if title, found := strings.CutPrefix(line, "## "); found {
 			tableID = strings.TrimSpace(title)
 		} else if id, found := strings.CutPrefix(line, "<!-- table-id: "); found {
@@ -43,15 +41,19 @@ func Rows(page string, columns int) (map[string]string, error) {
 			rows[tableID+": "+cells[0]] = strings.TrimSpace(strings.Join(cells[1:], " "))
 		}
 	}
-	return rows, err
+	return rows
 }
 
 // CheckFlags returns an error if a flag in docs/reference/flags.md is missing from the command or has a
 // different default. It catches breaking changes in unit tests, without waiting for `make verify` to build every
 // binary.
 func CheckFlags(command string, flags *pflag.FlagSet) error {
-	rows, err := Rows("flags.md", 2)
-	seen := false
+	text, err := readFile("docs/reference/flags.md")
+	if err != nil {
+		return err
+	}
+
+	rows, seen := Rows(string(text), 2), false
 	for _, row := range slices.Sorted(maps.Keys(rows)) {
 		name, matches := strings.CutPrefix(row, command+": --")
 		if !matches {
