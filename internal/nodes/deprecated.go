@@ -40,7 +40,7 @@ import (
 )
 
 // Declaration holds the input of [Keeper.Keep], and receives its results. It copies the fields of [decide.Input] and
-// [report.Report], which describe them, so that a release does not freeze those types. Do not add a field.
+// [report.Report], which describe them. Do not add a field.
 //
 // Deprecated: Only Go programs written for an earlier release use it.
 type Declaration struct {

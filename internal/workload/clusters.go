@@ -184,7 +184,7 @@ func (c Clusters) WhyFailed(ctx context.Context, cluster client.ObjectKey, reque
 }
 
 // ExplainFailure is like [Clusters.WhyFailed], but does not blame the network while the control plane is starting. Callers
-// must watch [ControlPlaneInitialized]. It is not a method, because a release would then freeze its signature.
+// must watch [ControlPlaneInitialized].
 func ExplainFailure(ctx context.Context, c Clusters, cluster *clusterv1.Cluster, requestErr error) string {
 	key := client.ObjectKeyFromObject(cluster)
 	if !capi.AwaitsControlPlane(cluster) {
