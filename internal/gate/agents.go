@@ -36,7 +36,7 @@ import (
 // Aether's startup taint. It follows NodeShouldRunDaemonPod in Kubernetes' pkg/controller/daemon. The taint
 // is included because a DaemonSet that does not tolerate it could never start the agent that removes it.
 func ShouldRunAgent(ds *appsv1.DaemonSet, node *corev1.Node) bool {
-	return wouldRunWithTaints(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
+	return WouldRunWithTaints(ds, node, append(slices.Clone(node.Spec.Taints), Aether.Taint()))
 }
 
 // WaitsFor reports whether a NodeGate with this key waits for the agent on the Node: its Pod is bound to the Node, or
@@ -53,7 +53,7 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 		return mayBeTemporary(node, t) || t.Key == TaintKey
 	}
 	obstacles := slices.DeleteFunc(slices.Clone(node.Spec.Taints), onlyDelaysPod)
-	return wouldRunWithTaints(a.DaemonSet, node, obstacles)
+	return WouldRunWithTaints(a.DaemonSet, node, obstacles)
 }
 
 // KeySuffix is the end of the taint key of every gate.
@@ -61,7 +61,7 @@ const KeySuffix = "not-ready"
 
 // ToleratedBy reports whether a Pod tolerates the taint that a gate with this key adds.
 func (k Key) ToleratedBy(pod *corev1.PodSpec) bool {
-	return toleratesAll(pod.Tolerations, []corev1.Taint{k.Taint()})
+	return ToleratesAll(pod.Tolerations, []corev1.Taint{k.Taint()})
 }
 
 // Blocks reports whether the taint keeps a Pod off a Node whose labels and lasting taints would allow the Pod.
@@ -70,7 +70,7 @@ func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
 	if !fits || k.ToleratedBy(&pod.Spec) {
 		return false
 	}
-	return toleratesAll(pod.Spec.Tolerations, lastingTaints(node))
+	return ToleratesAll(pod.Spec.Tolerations, lastingTaints(node))
 }
 
 // lastingTaints returns the taints that reserve a Node for certain Pods.
@@ -105,8 +105,8 @@ func AffectsCluster(g *v1alpha1.NodeGate, cluster metav1.Object) bool {
 	return reported || object.Selects(&g.Spec.ClusterSelector, cluster)
 }
 
-// wouldRunWithTaints reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
-func wouldRunWithTaints(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool {
+// WouldRunWithTaints reports whether the DaemonSet controller would run a Pod on the Node if it had the given taints.
+func WouldRunWithTaints(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1.Taint) bool {
 	pod := &corev1.Pod{Spec: ds.Spec.Template.Spec}
 	if pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
 		return false
@@ -116,10 +116,11 @@ func wouldRunWithTaints(ds *appsv1.DaemonSet, node *corev1.Node, taints []corev1
 	if !fits {
 		return false
 	}
-	return len(taints) == 0 || toleratesAll(daemonPodTolerations(&pod.Spec), taints)
+	return len(taints) == 0 || ToleratesAll(daemonPodTolerations(&pod.Spec), taints)
 }
 
-func toleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
+// ToleratesAll reports whether none of the taints keeps a Pod with these tolerations from being scheduled.
+func ToleratesAll(tolerations []corev1.Toleration, taints []corev1.Taint) bool {
 	// Always evaluate the Gt and Lt toleration operators. No feature gate check is needed, because an API
 	// server that does not support them would have rejected the DaemonSet.
 	const comparisonOperators = true

@@ -34,7 +34,7 @@ const maxBlockedDaemonSets = 20
 func (k Key) ExplainBlocked(all []*appsv1.DaemonSet, nodes ...*corev1.Node) string {
 	var blocked []string
 	for _, ds := range all {
-		wouldRunOn := func(node *corev1.Node) bool { return wouldRunWithTaints(ds, node, lastingTaints(node)) }
+		wouldRunOn := func(node *corev1.Node) bool { return WouldRunWithTaints(ds, node, lastingTaints(node)) }
 		if !k.ToleratedBy(&ds.Spec.Template.Spec) && slices.ContainsFunc(nodes, wouldRunOn) {
 			blocked = append(blocked, ds.Namespace+"/"+ds.Name)
 		}
@@ -77,11 +77,11 @@ func (k Key) FindUntolerated(agents []Agent, node *corev1.Node) []Untolerated {
 	var found []Untolerated
 	for _, a := range agents {
 		// No taint is to blame if the DaemonSet would skip the Node even without taints.
-		if k.WaitsFor(a, node) || !wouldRunWithTaints(a.DaemonSet, node, nil) {
+		if k.WaitsFor(a, node) || !WouldRunWithTaints(a.DaemonSet, node, nil) {
 			continue
 		}
 		for _, taint := range lastingTaints(node) {
-			if !wouldRunWithTaints(a.DaemonSet, node, []corev1.Taint{taint}) {
+			if !WouldRunWithTaints(a.DaemonSet, node, []corev1.Taint{taint}) {
 				found = append(found, Untolerated{daemonSet: a.DaemonSet, taint: taint, Declared: isDeclared(node, taint.Key)})
 			}
 		}
