@@ -17,15 +17,11 @@ limitations under the License.
 package nodetaints
 
 import (
-	"context"
-	"fmt"
-	"maps"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
@@ -34,18 +30,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
-// Store the time that a shutdown notice announces, so that the notice outlasts a missing or invalid schedule.
-// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=patch
-
-const (
-	// announcedDrainAnnotation holds the time of the drain while the Node of a Machine has a notice.
-	announcedDrainAnnotation = "5spot.finos.org/announced-drain"
-	// noticeFieldOwner differs from the field manager of the scheduledmachine controller, which removes those of its
-	// annotations that the spec does not declare.
-	noticeFieldOwner = client.FieldOwner("5spot-notice")
-	// noticeWriteTimeout keeps a hanging webhook for Machines from delaying the taints of other Nodes for long.
-	noticeWriteTimeout = 3 * time.Second
-)
+// announcedDrainAnnotation holds the time of the drain while the Node of a Machine has a notice.
+const announcedDrainAnnotation = "5spot.finos.org/announced-drain"
 
 // notice is the state of shutdownNotice for one Node.
 type notice struct {
@@ -87,26 +73,10 @@ func isUnknown(state schedule.State) bool {
 	return state.Wants == schedule.Keep && state.Reason != v1alpha1.DisabledReason
 }
 
-// recordNotice stores the time of a running notice on the Machine, or removes it after the notice.
-func (r *Reconciler) recordNotice(ctx context.Context, machine *clusterv1.Machine, n notice) error {
-	if machine == nil || !machine.DeletionTimestamp.IsZero() {
-		return nil
-	}
-
-	updated := machine.DeepCopy()
-	delete(updated.Annotations, announcedDrainAnnotation)
+// recordOn stores the time of a running notice on the Machine, or removes it after the notice.
+func (n notice) recordOn(machine *clusterv1.Machine) {
+	delete(machine.Annotations, announcedDrainAnnotation)
 	if len(n.keys) > 0 {
-		metav1.SetMetaDataAnnotation(&updated.ObjectMeta, announcedDrainAnnotation, n.drain.UTC().Format(time.RFC3339))
+		metav1.SetMetaDataAnnotation(&machine.ObjectMeta, announcedDrainAnnotation, n.drain.UTC().Format(time.RFC3339))
 	}
-	if maps.Equal(updated.Annotations, machine.Annotations) {
-		return nil
-	}
-
-	ctx, cancel := context.WithTimeout(ctx, noticeWriteTimeout)
-	defer cancel()
-	err := r.Client.Patch(ctx, updated, client.MergeFromWithOptions(machine, client.MergeFromWithOptimisticLock{}), noticeFieldOwner)
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("updating the annotation %s of Machine %s: %w", announcedDrainAnnotation, machine.Name, err)
-	}
-	return nil
 }

@@ -143,7 +143,7 @@ func (r *Reconciler) connectParts(apiReader client.Reader) {
 	}
 	r.actor = act.Actor{
 		Observer: &r.observer, Client: r.Client, Recorder: r.Recorder, Clock: r.Clock, StoreFailure: r.storeFailure,
-		Answers: r.Answers, DeletePredecessorNodes: r.DeletePredecessorNodes, Nodes: r.Nodes,
+		Answers: r.Answers, DeletePredecessorNodes: r.DeletePredecessorNodes, RecordInitialTaints: r.RecordInitialTaints, Nodes: r.Nodes,
 	}
 }
 

@@ -36,6 +36,26 @@ func IsHeld(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.PendingTaint })
 }
 
+// automaticHold is the pending taint that the manager adds to a Node that has registered without one. Its value tells it
+// from the pending taint that a user has asked for, which stays for as long as it takes to apply the declared taints.
+var automaticHold = corev1.Taint{Key: v1alpha1.PendingTaint, Value: "automatic", Effect: corev1.TaintEffectNoSchedule}
+
+// AutomaticHold returns the pending taint that the manager adds by itself.
+func AutomaticHold() corev1.Taint { return automaticHold }
+
+// IsAutomaticHold reports whether a taint is the pending taint that the manager adds by itself.
+func IsAutomaticHold(t corev1.Taint) bool {
+	return t.Key == automaticHold.Key && t.Value == automaticHold.Value
+}
+
+// IsHeldAutomatically reports whether the manager has added the Node's pending taint by itself.
+func IsHeldAutomatically(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, IsAutomaticHold)
+}
+
+// IsHeldOnRequest reports whether the Node has a pending taint from its bootstrap configuration or from Cluster API.
+func IsHeldOnRequest(node *corev1.Node) bool { return IsHeld(node) && !IsHeldAutomatically(node) }
+
 // WasApplied reports whether [Apply] has ever written the Node. Every apply sets the applied-taints
 // annotation, even one that only removes the holdUntilTainted startup taint, so the result survives a
 // manager restart.

@@ -60,6 +60,9 @@ type Plan struct {
 	// Owned is the complete new content of the applied-taints annotation, sorted by key and effect.
 	Owned []v1alpha1.NodeTaint
 
+	// Late is the complete new content of the late-taints annotation. If it is empty, the write removes that annotation.
+	Late []v1alpha1.NodeTaint
+
 	// RecordError is set if the applied-taints annotation cannot be parsed. The provider then treats the
 	// existing taints as owned by others. The error alone causes no write, so that an administrator can inspect
 	// and fix the annotation. The next write for any other reason replaces it.
@@ -95,10 +98,10 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 	declared := p.addDeclared(index, desired)
 
 	// Keep the holdUntilTainted startup taint if any declared taint cannot be applied. Otherwise, Pods that do
-	// not tolerate the declared taint could be scheduled on the Node.
+	// not tolerate the declared taint could be scheduled on the Node. The automatic hold never costs capacity, so it ends anyway.
 	hasConflict := func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" }
 	staysIncomplete := len(p.Refused) > 0 || slices.ContainsFunc(declared, hasConflict)
-	keepPending := options.KeepPending || staysIncomplete
+	keepPending := options.KeepPending || (staysIncomplete && !IsHeldAutomatically(node))
 	for _, facts := range index {
 		switch {
 		case facts.Pending:

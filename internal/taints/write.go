@@ -95,6 +95,11 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 	spec, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&typedSpec)
 	utilruntime.Must(err) // Taints can always be converted.
 
+	annotations := map[string]any{v1alpha1.AppliedTaintsAnnotation: encodeRecord(p.Owned, p.valueless)}
+	if len(p.Late) > 0 {
+		annotations[v1alpha1.LateTaintsAnnotation] = EncodeRecord(p.Late)
+	}
+
 	return &unstructured.Unstructured{Object: map[string]any{
 		"apiVersion": "v1",
 		"kind":       "Node",
@@ -102,9 +107,7 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 			"name":            node.Name,
 			"uid":             string(node.UID),
 			"resourceVersion": node.ResourceVersion,
-			"annotations": map[string]any{
-				v1alpha1.AppliedTaintsAnnotation: encodeRecord(p.Owned, p.valueless),
-			},
+			"annotations":     annotations,
 		},
 		"spec": spec,
 	}}

@@ -22,7 +22,9 @@ import (
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -46,8 +48,8 @@ type heldChange struct {
 func nodeHeld(in decide.Input, o Outcome, r Report, now time.Time) heldChange {
 	wasHeld := conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition)
 	node := o.checkedNode()
-	isHeld := node != nil && taints.IsHeld(node)
-	isUnlinkedAndHeld := in.HoldUntilTainted && o.Last.Unlinked != nil && taints.IsHeld(o.Last.Unlinked)
+	isHeld := node != nil && isKeptWaiting(node)
+	isUnlinkedAndHeld := in.HoldUntilTainted && o.Last.Unlinked != nil && taints.IsHeldOnRequest(o.Last.Unlinked)
 	// A Node that the status already refers to may have joined before holdUntilTainted was set.
 	isNewAndNotHeld := r.NeverHeld && !in.IsReported(o.First.Node)
 
@@ -67,6 +69,12 @@ func nodeHeld(in decide.Input, o Outcome, r Report, now time.Time) heldChange {
 	default:
 		return heldChange{}
 	}
+}
+
+// isKeptWaiting reports whether the pending taint can be the reason why a Node is not usable. The automatic hold gives way
+// to the Pods that a Node needs, so it is never the reason why a Node is not Ready.
+func isKeptWaiting(node *corev1.Node) bool {
+	return taints.IsHeldOnRequest(node) || (taints.IsHeld(node) && util.IsNodeReady(node))
 }
 
 // held reports that the pending taint keeps Pods off the Node. The time is counted from the condition's

@@ -34,7 +34,7 @@ import (
 // wasNeverHeld reports whether a Node has registered without the pending taint. node must be the version before the write,
 // because the write removes that taint.
 func wasNeverHeld(in decide.Input, node *corev1.Node) bool {
-	isHeld := taints.IsHeld(node) || willBeHeldByClusterAPI(in.Machine, node)
+	isHeld := taints.IsHeldOnRequest(node) || willBeHeldByClusterAPI(in.Machine, node)
 	return !isHeld && !taints.WasApplied(node)
 }
 

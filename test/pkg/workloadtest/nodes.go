@@ -27,7 +27,8 @@ import (
 
 // Connect makes n use a client for one cluster, with one operation at a time. It returns n.
 func Connect(n *workload.Nodes, cluster client.ObjectKey, remote client.Client) *workload.Nodes {
-	n.Clusters = workload.Clusters{ClusterCache: clustercache.NewFakeClusterCache(remote, cluster, "test-nodes"), Controller: "test", Secrets: remote}
+	cache := withEvictions{ClusterCache: clustercache.NewFakeClusterCache(remote, cluster, "test-nodes"), remote: remote}
+	n.Clusters = workload.Clusters{ClusterCache: cache, Controller: "test", Secrets: remote}
 	n.Requests = func(client.ObjectKey) handler.MapFunc { return nil }
 	n.Source(1)
 	return n

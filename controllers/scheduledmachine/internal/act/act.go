@@ -28,6 +28,7 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -48,9 +49,10 @@ type Actor struct {
 	Clock    clock.PassiveClock
 	// StoreFailure writes a failed window, which may be nil, to the status, and returns the snapshot with that status.
 	StoreFailure func(context.Context, state.Snapshot, *v1alpha1.FailedWindow) state.Snapshot
-	// Answers, DeletePredecessorNodes and Nodes are the optional fields of the same names in the Reconciler.
+	// Answers, DeletePredecessorNodes, RecordInitialTaints and Nodes are the optional fields of the same names in the Reconciler.
 	Answers                func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
 	DeletePredecessorNodes func(context.Context, *v1alpha1.ScheduledMachine) error
+	RecordInitialTaints    func(context.Context, *v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine)
 	Nodes                  *workload.Nodes
 	// Writes counts the writes in progress, so that a hanging webhook cannot occupy all workers.
 	Writes throttle.Writes

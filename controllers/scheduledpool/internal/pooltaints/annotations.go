@@ -18,10 +18,12 @@ package pooltaints
 
 import (
 	"maps"
+	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -54,6 +56,19 @@ func desiredAnnotations(current map[string]string, declared []v1alpha1.NodeTaint
 		desired[taintsAnnotation], desired[ownershipAnnotation] = value, value
 	}
 	return desired
+}
+
+// recordInitialTaints updates the annotation with the taints that a new Node of the pool must get. scheduled may be nil.
+func (r *Reconciler) recordInitialTaints(all map[string]string, cluster *clusterv1.Cluster, p pool.Pool, template *clusterv1.MachineTemplateSpec, scheduled *pool.Taints) {
+	ofVariable := declared.TaintsOf(declared.Sources{Cluster: cluster, Member: p.Object, IgnoreVariable: r.IgnoreVariable})
+	list, _ := taints.Merge(scheduled.All(), ofVariable.List)
+	wanted := initial.Declaration{
+		Taints:         list,
+		HasNotice:      scheduled != nil && len(scheduled.List) == 0,
+		IsInvalid:      len(ofVariable.Invalid) > 0,
+		IsControlPlane: pool.MarksControlPlane(template.Labels),
+	}
+	wanted.RecordIn(all, time.Now()) // The time is compared with those of Nodes, so it does not come from the Clock.
 }
 
 // withAutoscalerTaints returns the annotations with the taints of the variable and of the ScheduledPools.

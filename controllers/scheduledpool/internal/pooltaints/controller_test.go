@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -85,6 +86,18 @@ func (f *fixture) reconcile(t *testing.T) (string, error) {
 
 func TestReconcileAnnotatesAMachinePool(t *testing.T) {
 	NewWithT(t).Expect(newFixture().reconcile(t)).To(Equal(newTaint))
+}
+
+func TestReconcileRecordsTheInitialTaintsOfTheVariableUntilItIsEmpty(t *testing.T) {
+	g, f := NewWithT(t), newFixture()
+	f.cluster.Spec.Topology.ClassRef.Name = "class"
+	f.cluster.Spec.Topology.Workers.MachinePools = []clusterv1.MachinePoolTopology{{Name: "gpu"}}
+	g.Expect(f.reconcile(t)).Error().NotTo(HaveOccurred())
+	g.Expect(initial.RecordedOn(&f.pool)).To(HaveField("List", ConsistOf(HaveField("Key", "new"))))
+
+	f.declare(`[]`)
+	g.Expect(f.reconcile(t)).Error().NotTo(HaveOccurred())
+	g.Expect(initial.RecordedOn(&f.pool)).To(BeNil())
 }
 
 func TestReconcileLeavesThePoolUnchanged(t *testing.T) {
