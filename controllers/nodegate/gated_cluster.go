@@ -29,7 +29,6 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -74,8 +73,7 @@ type gatedCluster struct {
 	gates []*runningGate
 	nodes map[string]*corev1.Node
 	// written holds the names of the Nodes whose entry is the response to a write that the watch has not delivered.
-	written    sets.Set[string]
-	readyNodes sets.Set[string]
+	written sets.Set[string]
 	// cleanups holds the result of removing the taint, for each gate that is leaving the cluster.
 	cleanups map[types.UID]error
 }
@@ -91,7 +89,6 @@ func newGatedCluster(ctx context.Context, cluster client.ObjectKey, clk clock.Pa
 		queue:      queue.Small(clk, workqueue.NewTypedItemExponentialFailureRateLimiter[reconcile.Request](minRetryDelay, maxRetryDelay)),
 		nodes:      map[string]*corev1.Node{},
 		written:    sets.New[string](),
-		readyNodes: sets.New[string](),
 		cleanups:   map[types.UID]error{},
 	}
 
@@ -192,15 +189,6 @@ func (c *gatedCluster) observeNode(node *corev1.Node) {
 	c.written.Delete(node.Name)
 	c.nodes[node.Name] = node
 
-	if util.IsNodeReady(node) {
-		if c.readyNodes.Len() == 0 {
-			c.enqueueAll() // Gates add no taint while no Node is Ready, so each decision may change now.
-		}
-		c.readyNodes.Insert(node.Name)
-	} else {
-		c.readyNodes.Delete(node.Name)
-	}
-
 	for _, g := range c.gates {
 		if previous == nil || g.policy.NodeChanged(previous, node) {
 			g.observe(node, c.clock.Now())
@@ -213,7 +201,6 @@ func (c *gatedCluster) observeNode(node *corev1.Node) {
 func (c *gatedCluster) forgetNode(node *corev1.Node) {
 	delete(c.nodes, node.Name)
 	c.written.Delete(node.Name)
-	c.readyNodes.Delete(node.Name)
 	for _, g := range c.gates {
 		g.store.Forget(node)
 		delete(g.writes, node.UID)
@@ -254,7 +241,7 @@ func (c *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 		Requirements:     g.requirements,
 		DaemonSetMissing: len(g.notFound) > 0,
 		NotTolerated:     g.notTolerated != "",
-		ColdStart:        c.readyNodes.Len() == 0,
+		GivesWay:         gate.IsOpen(node),
 		Held:             taints.IsHeld(node),
 	}
 

@@ -17,12 +17,14 @@ limitations under the License.
 package nodegate
 
 import (
+	"slices"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -113,12 +115,43 @@ func TestGateTaintsHostsThatWereOffOvernight(t *testing.T) {
 	s.Expect(s.gatedAfter(9 * time.Minute)).To(HaveLen(4))
 }
 
-func TestGateTaintsSlowNodesWhenTheFirstIsReady(t *testing.T) {
+func TestGateTaintsTheFirstNodesOfAClusterBeforeTheyAreReady(t *testing.T) {
 	s := newScenario(t)
 	nodes := s.join(5, s.condition(corev1.NodeReady, "False"))
-	s.Expect(s.gatedAfter(45 * time.Second)).To(BeEmpty())
-	s.change(nodes[:1], s.condition(corev1.NodeReady, "True"))
 	s.Expect(s.gatedAfter(0)).To(ConsistOf(nodes))
+}
+
+func openFor(needed string) func(*corev1.Node) {
+	return func(node *corev1.Node) {
+		metav1.SetMetaDataAnnotation(&node.ObjectMeta, v1alpha1.OpenForAnnotation, needed)
+	}
+}
+
+func TestGateRemovesOnlyItsOwnTaintWhileANodeIsOpen(t *testing.T) {
+	s := newScenario(t)
+	notReady := s.condition(corev1.NodeReady, "False")
+	registered := s.join(1, notReady, withTaint(scenarioKey))
+	nodes := slices.Concat(registered, s.join(1, notReady))
+
+	s.change(nodes, openFor("Pod kube-system/operator"))
+	s.Expect(s.gatedAfter(0)).To(ConsistOf(registered))
+
+	s.RestartManager(func() {})
+	s.Advance(time.Minute)
+	s.change(nodes, openFor(""))
+	s.Expect(s.gatedAfter(0)).To(ConsistOf(nodes))
+}
+
+func TestMissingAgentsAreThoseWithoutAPodWhileNoComparableNodeIsReady(t *testing.T) {
+	s := newScenario(t)
+	nodes := s.join(2)
+	s.Expect(s.manager.missingAgents(nodes[0])).To(ConsistOf(client.ObjectKeyFromObject(s.agent)))
+
+	s.setPods(nodes[1:], "False")
+	s.Expect(s.manager.missingAgents(nodes[1])).To(BeEmpty())
+
+	s.start(nodes[1:])
+	s.Expect(s.manager.missingAgents(nodes[0])).To(BeEmpty())
 }
 
 func TestGateWaitsForTheLargerMinReadySeconds(t *testing.T) {

@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
-// PendingGates returns the names of the NodeGates that may still have to taint a new Node. The holdUntilTainted
-// startup taint must stay until there are none, or a Pod could be scheduled between the two taints. r is nil
+// PendingGates returns the names of the NodeGates that may still have to taint a new Node. The pending
+// taint must stay until there are none, or a Pod could be scheduled between the two taints. r is nil
 // if NodeGates are disabled.
 func (r *Reconciler) PendingGates(ctx context.Context, cluster *clusterv1.Cluster, node *corev1.Node) ([]string, error) {
 	if r == nil {
@@ -69,5 +69,48 @@ func (c *gatedCluster) needsNoTaint(s selection, node *corev1.Node) bool {
 	}
 
 	d := gate.Decide(c.input(g, cached))
-	return d.AddReason == "" && d.Phase != gate.PhaseColdStart
+	return d.AddReason == "" && d.Phase != gate.PhaseGivingWay
+}
+
+// Runs reports whether a NodeGate runs in the Cluster, or is about to. r is nil if NodeGates are disabled.
+func (r *Reconciler) Runs(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
+	if r == nil {
+		return false, nil
+	}
+	gates, err := r.listGatesIn(ctx, client.ObjectKeyFromObject(cluster))
+	return len(keyOwners(gates, cluster)) > 0, err
+}
+
+// MissingAgents returns the DaemonSets that the NodeGates wait for on a Node, and that have no Pod there. It leaves out a
+// gate that a comparable Node has passed, because the Pods that its agents need can run on that Node. r is nil if
+// NodeGates are disabled.
+func (r *Reconciler) MissingAgents(cluster client.ObjectKey, name string) []client.ObjectKey {
+	if r == nil {
+		return nil
+	}
+	return r.gatedCluster(cluster).missingAgents(name)
+}
+
+// missingAgents implements MissingAgents. c may be nil.
+func (c *gatedCluster) missingAgents(name string) (missing []client.ObjectKey) {
+	if c == nil {
+		return nil
+	}
+
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	node := c.nodes[name]
+	for _, g := range c.gates {
+		if node == nil || !g.synced || g.object.Spec.DryRun {
+			continue
+		}
+
+		in := c.input(g, node)
+		for _, agent := range gate.Decide(in).WaitingFor {
+			if len(agent.Pods) == 0 && !in.PeerReady {
+				missing = append(missing, client.ObjectKeyFromObject(agent.DaemonSet))
+			}
+		}
+	}
+	return missing
 }

@@ -145,6 +145,8 @@ func whyNoTaint(in gate.Input, d gate.Decision) string {
 			return fmt.Sprintf("spec.timeout of %s has passed", in.Timeout)
 		}
 		return fmt.Sprintf("no comparable Node was ready for %.0f minutes", in.Deadline().Minutes())
+	case gate.PhaseGivingWay:
+		return "the Node needs " + in.Node.Annotations[v1alpha1.OpenForAnnotation] + " to start"
 	case gate.PhaseNeverReady:
 		return "the Node was running before the NodeGate or one of its requirements was added, and has not been ready since"
 	case gate.PhaseLimitReached:

@@ -69,6 +69,9 @@ func trimMetadata(m metav1.ObjectMeta) metav1.ObjectMeta {
 	return m
 }
 
+// keptAnnotations are the annotations of a Node that gates read, besides their own records.
+var keptAnnotations = []string{v1alpha1.AppliedTaintsAnnotation, v1alpha1.SkipGatesAnnotation, v1alpha1.OpenForAnnotation}
+
 // trimNode keeps a Node's labels, taints, cordon, boot ID, conditions and gate annotations. If another controller added
 // a gate's taint, it also keeps the managedFields entries that name that controller.
 func trimNode(node *corev1.Node) *corev1.Node {
@@ -80,7 +83,7 @@ func trimNode(node *corev1.Node) *corev1.Node {
 	}
 
 	for name, value := range node.Annotations {
-		if name == v1alpha1.AppliedTaintsAnnotation || name == v1alpha1.SkipGatesAnnotation || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
+		if slices.Contains(keptAnnotations, name) || strings.HasPrefix(name, v1alpha1.NodeGateRecordAnnotationPrefix) {
 			metav1.SetMetaDataAnnotation(&kept.ObjectMeta, intern(name), value)
 		}
 	}

@@ -36,7 +36,7 @@ func TestJudgePassesANodeOnlyWithEvidenceOrAnExemption(t *testing.T) {
 		steps func(*scenario)
 	}{
 		"not seen yet":             {gate.Pending, func(*scenario) {}},
-		"not tainted yet":          {gate.Pending, func(s *scenario) { s.join(1, s.condition(corev1.NodeReady, "False")) }},
+		"open for its CNI":         {gate.Pending, func(s *scenario) { s.join(1, openFor("Pod kube-system/operator")) }},
 		"tainted":                  {gate.Gated, func(s *scenario) { s.join(1) }},
 		"ready":                    {gate.Passed, func(s *scenario) { s.start(s.join(1)) }},
 		"exempt":                   {gate.Passed, func(s *scenario) { s.join(1, exempt) }},

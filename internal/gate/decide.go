@@ -75,7 +75,7 @@ const (
 	PhaseClusterOutage Phase = "NothingServes"
 	PhaseExpired       Phase = "Expired"
 	PhaseNeverReady    Phase = "NeverServed"
-	PhaseColdStart     Phase = "ColdStart"
+	PhaseGivingWay     Phase = "GivingWay"
 	PhaseStarting      Phase = "Starting"
 	PhaseNodeNotReady  Phase = "NodeNotReady"
 	PhaseMissing       Phase = "Missing"
@@ -154,10 +154,8 @@ func (in Input) choosePhase(d *Decision, agents []Agent, graceLeft time.Duration
 		// holdUntilTainted still holds has not been in use.
 		d.Phase = PhaseNeverReady
 		d.RequeueAfter = max(graceLeft, 0)
-	case in.ColdStart:
-		// No Node is Ready, and the taint could block an operator that the agent needs.
-		d.Phase = PhaseColdStart
-		d.RequeueAfter = RecheckInterval
+	case in.GivesWay: // The taint would block a Pod that the Node needs to start.
+		d.Phase = PhaseGivingWay
 	case in.needsStartupTaint(*d):
 		d.Phase = PhaseStarting
 		d.AddReason = d.State.Startup.Reason
@@ -251,6 +249,11 @@ func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Durati
 		return remaining == 0, remaining
 	case PhaseNotTolerated, PhaseAgentReady, PhaseExpired:
 		return true, 0
+	case PhaseGivingWay:
+		if addedByGate { // A taint with which the Node has registered stays.
+			return true, 0
+		}
+		fallthrough
 	default: // The taint stays, even in a phase that would not have added it.
 		return false, Sooner(RecheckInterval, in.untilNextChange(d))
 	}

@@ -50,10 +50,9 @@ type Input struct {
 	DaemonSetMissing bool
 	// NotTolerated is true if the taint would block a Pod that is needed to remove it.
 	NotTolerated bool
-	// ColdStart is true if no Node of the cluster is Ready. The agent may then be waiting for an operator that
-	// does not tolerate the taint.
-	ColdStart bool
-	// Held is true if the Node still has the holdUntilTainted startup taint.
+	// GivesWay is true while the Node is open for a Pod that it needs to start, such as the operator of its CNI.
+	GivesWay bool
+	// Held is true if the Node still has the pending taint.
 	Held bool
 	// PeerReady is the result of [Store.HasReadyPeer].
 	PeerReady bool

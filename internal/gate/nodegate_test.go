@@ -67,7 +67,7 @@ func TestDecideForANodeGate(t *testing.T) {
 		{"the grace period has not passed", func(in *Input) { in.GracePeriod++ }, PhaseMissing, "", false},
 		{"maxGated is 0", func(in *Input) { in.MaxGated.IntVal = 0 }, PhaseLimitReached, "", false},
 		{"maxGated is 0 and the Node rebooted", func(in *Input) { in.MaxGated.IntVal = 0; rebooted(in) }, PhaseStarting, ReasonReboot, false},
-		{"no Node is Ready", func(in *Input) { in.ColdStart = true; rebooted(in) }, PhaseColdStart, "", false},
+		{"the Node is open for a Pod that it needs", func(in *Input) { in.GivesWay = true; rebooted(in) }, PhaseGivingWay, "", false},
 		{"the deadline has passed", overdue, PhaseMissing, ReasonAgentMissing, false},
 		{"the deadline has passed without a ready peer", func(in *Input) { overdue(in); in.PeerReady = false }, PhaseExpired, "", true},
 		{"the timeout has passed", func(in *Input) { overdue(in); in.Timeout = OutageDelay }, PhaseExpired, "", true},

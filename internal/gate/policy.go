@@ -106,6 +106,9 @@ func (p Policy) Exclusion(node *corev1.Node) string {
 	return ""
 }
 
+// IsOpen reports whether the NodeGates must give way to a Pod that the Node needs to start.
+func IsOpen(node *corev1.Node) bool { return node.Annotations[v1alpha1.OpenForAnnotation] != "" }
+
 // Applies reports whether the gate applies to a Node on which the given agents should run.
 func (p Policy) Applies(node *corev1.Node, agents []Agent) bool {
 	appliesWithoutAgents := p.NodeSelector != nil || p.ConditionsOnly
@@ -121,7 +124,7 @@ func (p Policy) NodeChanged(before, after *corev1.Node) bool {
 
 	availabilityChanged := IsUnreachable(before) != IsUnreachable(after) || before.Spec.Unschedulable != after.Spec.Unschedulable
 	skippedGatesChanged := before.Annotations[v1alpha1.SkipGatesAnnotation] != after.Annotations[v1alpha1.SkipGatesAnnotation]
-	if availabilityChanged || skippedGatesChanged {
+	if availabilityChanged || skippedGatesChanged || IsOpen(before) != IsOpen(after) {
 		return true
 	}
 

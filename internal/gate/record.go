@@ -82,10 +82,11 @@ func (in Input) Record(d Decision) string {
 	return d.State.encode(tainted && !d.Remove)
 }
 
-// waitsWithoutTaint reports whether a Node has a wait to remember even if it has no taint: it is starting during a cold
-// start, or its deadline has passed. The deadline of a Node that predates the gate and has never been ready does not count.
+// waitsWithoutTaint reports whether a Node has a wait to remember even if it has no taint: it is starting while
+// the gate gives way, or its deadline has passed. The deadline of a Node that predates the gate and has never been ready
+// does not count.
 func (in Input) waitsWithoutTaint(d Decision) bool {
-	if d.Phase == PhaseColdStart && !d.State.Startup.finished {
+	if d.Phase == PhaseGivingWay && !d.State.Startup.finished {
 		return true
 	}
 	if !d.State.Startup.expired {

@@ -74,6 +74,12 @@ func (k Key) TaintedByNodeGate(node *corev1.Node) bool {
 	return k.TaintedByGate(node)
 }
 
+// IsTaintOfNodeGate reports whether a NodeGate has added one of the Node's taints, whatever its key.
+func IsTaintOfNodeGate(node *corev1.Node, t corev1.Taint) bool {
+	key := Key(t.Key)
+	return key.addedByGate(t) && key.hasRecord(node)
+}
+
 func (k Key) addedByGate(t corev1.Taint) bool {
 	hasFormOfGate := t.Effect == TaintEffect && t.TimeAdded != nil
 	return k.Matches(t) && hasFormOfGate

@@ -1,0 +1,146 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package newnodes
+
+import (
+	"context"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// obstacles divides the taints of a starting Node.
+type obstacles struct {
+	node *corev1.Node
+	// own holds the taints that give way: those of NodeGates, and the automatic hold if the Node has or should get it.
+	own []corev1.Taint
+	// others holds the remaining taints. They include those with which Kubernetes keeps Pods off the Node.
+	others []corev1.Taint
+}
+
+func obstaclesOf(s situation) obstacles {
+	o := obstacles{node: s.node}
+	if s.wantsHold() {
+		o.own = append(o.own, taints.AutomaticHold())
+	}
+
+	for _, t := range s.node.Spec.Taints {
+		if taints.IsAutomaticHold(t) || gate.IsTaintOfNodeGate(s.node, t) {
+			o.own = append(o.own, t)
+		} else {
+			o.others = append(o.others, t)
+		}
+	}
+	return o
+}
+
+// keepOut reports whether the own taints keep out a Pod that can help the Node to start. Without a CNI, only a Pod on the
+// host network can run. name identifies the Pod or its DaemonSet.
+func (o obstacles) keepOut(name string, pod *corev1.PodSpec) bool {
+	mayHelp := pod.HostNetwork || hasCloudTaint(o.node)
+	isAwaited := name == o.node.Annotations[v1alpha1.OpenForAnnotation] // The gates have removed their taints for it.
+	return mayHelp && (isAwaited || !gate.ToleratesAll(pod.Tolerations, o.own))
+}
+
+// findNeeded names a Pod or DaemonSet that a starting Node may need, and that only its own taints keep out. It returns ""
+// if there is none. Nothing declares which Pods make a Node usable, but they tolerate Kubernetes' taints of a starting Node.
+func (r *reads) findNeeded(ctx context.Context, o obstacles) (string, error) {
+	if len(o.own) == 0 && !gate.IsOpen(o.node) {
+		return "", nil
+	}
+
+	daemonSets, err := r.daemonSets(ctx)
+	if err != nil {
+		return "", err
+	}
+
+	for i := range daemonSets {
+		ds := &daemonSets[i]
+		name := describe("DaemonSet", ds)
+		if !o.keepOut(name, &ds.Spec.Template.Spec) || !gate.WouldRunWithTaints(ds, o.node, o.others) {
+			continue
+		}
+
+		served, err := r.nodesWithPodOf(ctx, ds)
+		if err != nil || !served.Has(o.node.Name) {
+			return name, err
+		}
+	}
+
+	pods, err := r.waitingPods(ctx, !hasCloudTaint(o.node))
+	for i := range pods {
+		pod := &pods[i]
+		name := describe("Pod", pod)
+		fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(o.node) // An invalid term matches no Node.
+		if fits && o.keepOut(name, &pod.Spec) && gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
+			return name, nil
+		}
+	}
+	return "", err
+}
+
+// findWebhook describes a webhook that is down, and that must admit the Pod of one of the agents. It returns "" if there is
+// none. After a night without Nodes, the webhook's own Pod waits for a Node that would wait for the agent.
+func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []client.ObjectKey) (string, error) {
+	if len(agents) == 0 {
+		return "", nil
+	}
+
+	daemonSets, err := r.daemonSets(ctx)
+	if err != nil {
+		return "", err
+	}
+
+	for i := range daemonSets {
+		ds := &daemonSets[i]
+		if !slices.Contains(agents, client.ObjectKeyFromObject(ds)) {
+			continue
+		}
+
+		served, err := r.nodesWithPodOf(ctx, ds)
+		if err != nil {
+			return "", err
+		}
+		if !served.Has(node.Name) && r.awaitsWebhook(ctx, ds) {
+			return "the webhook that must admit the Pod of " + describe("DaemonSet", ds), nil
+		}
+	}
+	return "", nil
+}
+
+// needsAetherTaint reports whether a Node has joined since Aether was installed, and should run its agent.
+func (r *reads) needsAetherTaint(ctx context.Context, node *corev1.Node) (bool, error) {
+	daemonSets, err := r.daemonSets(ctx)
+	i := slices.IndexFunc(daemonSets, func(ds appsv1.DaemonSet) bool { return client.ObjectKeyFromObject(&ds) == gate.AetherDaemonSet })
+	if i < 0 {
+		return false, err
+	}
+
+	joinedEarlier := node.CreationTimestamp.Before(&daemonSets[i].CreationTimestamp)
+	return !joinedEarlier && gate.NeedsAetherTaint(&daemonSets[i], nil, node), nil
+}
+
+func describe(kind string, o client.Object) string {
+	return kind + " " + client.ObjectKeyFromObject(o).String()
+}

@@ -1,0 +1,88 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package newnodes
+
+import (
+	"maps"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+)
+
+const (
+	// pollInterval is how long the reads of DaemonSets and Pods are used. A CNI can be installed after a Node has joined.
+	pollInterval = 10 * time.Second
+	// openPollInterval replaces it while a new Node is open, so that the Node is closed again before it becomes Ready.
+	openPollInterval = time.Second
+)
+
+// clusterState is what the controller remembers about a Cluster while it has starting Nodes. Only the reconcile of that
+// Cluster uses it.
+type clusterState struct {
+	reads *reads
+	nodes map[types.UID]nodeState
+}
+
+type nodeState struct {
+	readySince time.Time
+	// outdatedVersion is a resourceVersion that a write has replaced or found outdated. The watch will deliver a newer one.
+	outdatedVersion string
+}
+
+// keepOnly forgets the other Nodes.
+func (c *clusterState) keepOnly(nodes []corev1.Node) {
+	kept := sets.New[types.UID]()
+	for i := range nodes {
+		kept.Insert(nodes[i].UID)
+	}
+	maps.DeleteFunc(c.nodes, func(uid types.UID, _ nodeState) bool { return !kept.Has(uid) })
+}
+
+// observeReadiness returns when the Node was first seen Ready, or zero.
+func (c *clusterState) observeReadiness(node *corev1.Node, now time.Time) time.Time {
+	state := c.nodes[node.UID]
+	if state.readySince.IsZero() && util.IsNodeReady(node) {
+		state.readySince = now
+		c.nodes[node.UID] = state
+	}
+	return state.readySince
+}
+
+func (c *clusterState) markOutdated(node *corev1.Node) {
+	state := c.nodes[node.UID]
+	state.outdatedVersion = node.ResourceVersion
+	c.nodes[node.UID] = state
+}
+
+func (c *clusterState) isOutdated(node *corev1.Node) bool {
+	return c.nodes[node.UID].outdatedVersion == node.ResourceVersion
+}
+
+// maxReadAge returns how long the Nodes may share their reads.
+func maxReadAge(nodes []corev1.Node, now time.Time) time.Duration {
+	for i := range nodes {
+		if gate.IsOpen(&nodes[i]) && isNew(&nodes[i], now) {
+			return openPollInterval
+		}
+	}
+	return pollInterval
+}

@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package newnodes
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/builder"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/controller"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// Find out which new Nodes will get taints, and hold them until then.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=clusters;machines;machinedeployments;machinepools,verbs=list;watch
+// +kubebuilder:rbac:groups=5spot.finos.org,resources=scheduledmachines;aetherinstallations;nodegates,verbs=list;watch
+
+// SetupWithManager registers the controller with the manager.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
+	r.Nodes.NodeChanged = predicate.NewPredicateFuncs(func(o client.Object) bool { return mayNeedStep(o.(*corev1.Node), r.Clock.Now()) })
+	r.Nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {
+		return func(context.Context, client.Object) []reconcile.Request {
+			return requestFor(cluster.Namespace, cluster.Name)
+		}
+	}
+
+	ofMachine := func(_ context.Context, o client.Object) []reconcile.Request {
+		return requestFor(o.GetNamespace(), o.(*clusterv1.Machine).Spec.ClusterName)
+	}
+	ofPool := func(_ context.Context, o client.Object) []reconcile.Request {
+		return requestFor(o.GetNamespace(), pool.Of(o).ClusterName())
+	}
+	specOrLabelsChanged := builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.LabelChangedPredicate{}))
+	recordChanged := builder.WithPredicates(predicate.Funcs{UpdateFunc: initialTaintsChanged})
+
+	b := ctrl.NewControllerManagedBy(mgr).
+		Named(ControllerName).
+		WithOptions(options).
+		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), predicate.LabelChangedPredicate{}))).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(ofMachine), builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged})).
+		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(ofPool), recordChanged).
+		Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(ofPool), recordChanged).
+		// An AetherInstallation has the name of its Cluster.
+		Watches(&v1alpha1.AetherInstallation{}, &handler.EnqueueRequestForObject{}, specOrLabelsChanged).
+		Watches(&v1alpha1.NodeGate{}, handler.EnqueueRequestsFromMapFunc(r.clustersInNamespace), specOrLabelsChanged)
+	return r.Nodes.Build(b, r, workload.SameName, options.MaxConcurrentReconciles)
+}
+
+func requestFor(namespace, cluster string) []reconcile.Request {
+	return []reconcile.Request{{NamespacedName: client.ObjectKey{Namespace: namespace, Name: cluster}}}
+}
+
+func initialTaintsChanged(e event.UpdateEvent) bool {
+	return e.ObjectOld.GetAnnotations()[v1alpha1.InitialTaintsAnnotation] != e.ObjectNew.GetAnnotations()[v1alpha1.InitialTaintsAnnotation]
+}
+
+// machineChanged accepts the updates that can link a Machine to a Node, or give it taints.
+func machineChanged(e event.UpdateEvent) bool {
+	before := e.ObjectOld.(*clusterv1.Machine)
+	after := e.ObjectNew.(*clusterv1.Machine)
+	return initialTaintsChanged(e) ||
+		before.Spec.ProviderID != after.Spec.ProviderID ||
+		before.Status.NodeRef != after.Status.NodeRef ||
+		!slices.Equal(before.Status.Addresses, after.Status.Addresses)
+}
+
+func (r *Reconciler) clustersInNamespace(ctx context.Context, o client.Object) []reconcile.Request {
+	clusters := &clusterv1.ClusterList{}
+	if err := r.Client.List(ctx, clusters, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the Clusters that a NodeGate can affect", "namespace", o.GetNamespace())
+	}
+	return object.RequestsForItems(clusters.Items, nil)
+}

@@ -1,0 +1,171 @@
+//go:build extended
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package newnodes_test
+
+import (
+	"fmt"
+	"time"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
+)
+
+func annotationsOf(node string) func(Gomega) map[string]string {
+	return func(g Gomega) map[string]string {
+		return expectations.Get(ctx, workload.Client, expectations.NewNode(node))(g).Annotations
+	}
+}
+
+// joinWhileStopped lets a host with nodeTaints join while the manager is down, and waits until the apps are bound to it.
+func joinWhileStopped(apps []string, then func(node string)) *v1alpha1.ScheduledMachine {
+	GinkgoHelper()
+	sm := createHost(environment.Taints(reserved), simulated(`{"startError":"not yet"}`))
+	host := metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}
+	Eventually(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: host})).ShouldNot(BeNil())
+
+	restart(func() {
+		expectations.Edit(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: host}, func(h *infrav1.HostMachine) { h.Spec.Simulated = infrav1.SimulatedMachine{} })
+		for _, app := range apps {
+			Eventually(pods(app)).Should(allOn(sm.Name))
+		}
+		then(sm.Name)
+	})
+	return sm
+}
+
+var _ = Describe("Pods that reach a new Node before its taints", func() {
+	It("are evicted if they lose nothing, and the others are named in one Warning", func() {
+		createDeployment("wrong", 3)
+		createDeployment("tolerating", 1, tolerating("team"))
+		createDeployment("cni", 1, partOfCNI)
+		expectations.Create(ctx, workload.Client, &batchv1.Job{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "job"},
+			Spec:       batchv1.JobSpec{Template: podTemplate("job", func(pod *corev1.PodSpec) { pod.RestartPolicy = corev1.RestartPolicyNever })},
+		})
+		Eventually(pods("job")).Should(HaveLen(1))
+
+		staying := map[string][]corev1.Pod{}
+		var early []corev1.Pod
+		sm := joinWhileStopped([]string{"wrong", "tolerating", "cni", "job"}, func(node string) {
+			createDeployment("pinned", 1, func(pod *corev1.PodSpec) { pod.NodeName = node })
+			early = pods("wrong")(Default)
+			for _, app := range []string{"tolerating", "cni", "job", "pinned"} {
+				staying[app] = pods(app)(Default)
+			}
+		})
+
+		Eventually(pods("wrong")).Should(And(HaveLen(3), allOn("")))
+		Eventually(annotationsOf(sm.Name)).ShouldNot(HaveKey(v1alpha1.LateTaintsAnnotation))
+		for app, before := range staying {
+			Expect(uidsOf(pods(app)(Default))).To(Equal(uidsOf(before)), app)
+		}
+
+		var evictions []any
+		for _, pod := range early {
+			evictions = append(evictions, fmt.Sprintf("Evicted Pod %s/%s, which reached Node %s before the taint %s", namespace, pod.Name, sm.Name, reserved))
+		}
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodEvictedEvent)).Should(ConsistOf(evictions...))
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodsRemainEvent)).Should(ConsistOf(
+			ContainSubstring("could lose their work: %s/%s. Delete them", namespace, staying["job"][0].Name)))
+	})
+
+	It("stay while a disruption budget protects them, also across a restart of the manager", func() {
+		createDeployment("wrong", 1)
+		budget := expectations.Create(ctx, workload.Client, &policyv1.PodDisruptionBudget{
+			ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "wrong"},
+			Spec:       policyv1.PodDisruptionBudgetSpec{MinAvailable: new(intstr.FromInt32(1)), Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": "wrong"}}},
+		})
+		sm := joinWhileStopped([]string{"wrong"}, func(string) { reportRunning(&pods("wrong")(Default)[0]) })
+
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodsRemainEvent)).Should(ConsistOf(ContainSubstring("a disruption budget")))
+		Expect(pods("wrong")(Default)).To(allOn(sm.Name))
+
+		restart(func() { expectations.Delete(ctx, workload.Client, budget) })
+		Eventually(pods("wrong")).Should(And(HaveLen(1), allOn("")))
+	})
+
+	It("are evicted from the Machines that a pool has got while the manager was down", func() {
+		Expect(env.AddMachineTemplates(ctx, "fast", infrav1.HostMachineSpec{})).To(Succeed())
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, "fast", "fast", 0))
+		expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, "fast", reservedPool, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.Inside.Replicas = new(int32(1))
+		}))
+		Eventually(nodes).Should(ConsistOf(HaveField("Annotations", HaveKey(v1alpha1.AppliedTaintsAnnotation))))
+		createDeployment("wrong", 4)
+
+		restart(func() {
+			expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(3)) })
+			Eventually(pods("wrong")).ShouldNot(ContainElement(HaveField("Spec.NodeName", "")))
+		})
+		Eventually(pods("wrong")).Should(And(HaveLen(4), allOn("")))
+	})
+})
+
+var _ = DescribeTable("A running Node that gets its first taint keeps its Pods", func(isReady bool) {
+	Expect(client.IgnoreAlreadyExists(env.AddMachineTemplates(ctx, "running", infrav1.HostMachineSpec{}))).To(Succeed())
+	pool := uniqueName("running")
+	expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, pool, "running", 1))
+	sm := createHost(simulated(`{"readyAfter":"0s"}`))
+	Eventually(nodes).Should(HaveLen(2))
+	for _, node := range nodes(Default) {
+		createDeployment(node.Name, 1, func(pod *corev1.PodSpec) { pod.NodeSelector = map[string]string{corev1.LabelHostname: node.Name} })
+		Eventually(pods(node.Name)).Should(allOn(node.Name))
+		Eventually(func() time.Duration { return time.Since(node.CreationTimestamp.Time) }).Should(BeNumerically(">", 3*time.Second), "times have whole seconds")
+		setReady(node.Name, isReady)
+	}
+	Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.NodeTaintedCondition)).Should(BeElementOf("True/TaintsApplied", "False/NodeNotReady"))
+
+	expectations.Edit(ctx, env.Client, sm, environment.Taints(reserved))
+	sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, pool, reservedPool, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Inside.Replicas = new(int32(1))
+	}))
+	Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.ObservedGeneration", BeEquivalentTo(1)))
+
+	for _, node := range nodes(Default) {
+		Consistently(taintsOf(node.Name)).ShouldNot(ContainElement(automaticHold))
+		setReady(node.Name, true)
+		Eventually(taintsOf(node.Name)).Should(ConsistOf(reserved))
+		Expect(annotationsOf(node.Name)(Default)).NotTo(HaveKey(v1alpha1.LateTaintsAnnotation), "only this annotation leads to an eviction")
+		Expect(pods(node.Name)(Default)).To(allOn(node.Name))
+	}
+},
+	Entry("if it is Ready", true),
+	Entry("if it is not Ready at that moment", false),
+)
+
+// reportRunning sets the status of a Pod, as a kubelet does. A disruption budget ignores a Pod that is Pending.
+func reportRunning(pod *corev1.Pod) {
+	GinkgoHelper()
+	before := client.MergeFrom(pod.DeepCopy())
+	pod.Status.Phase = corev1.PodRunning
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
+	Expect(workload.Client.Status().Patch(ctx, pod, before)).To(Succeed())
+}
