@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchcache"
 )
 
@@ -70,14 +71,19 @@ type bypassedPods struct {
 	reportsDue    time.Time
 	// checked holds the result for the latest report of each Node.
 	checked map[string]checkedReport
+	// evictions holds the first eviction on each Node in its current boot.
+	evictions map[string]firstEviction
 	// count is this cluster's share of bypassedPodsGauge.
 	count int
 }
 
-// checkedReport holds the value of agent.PodNamesAnnotation, and those of its Pods that do not tolerate the startup taint.
+// checkedReport holds the value of agent.PodNamesAnnotation, and those of its Pods that do not tolerate the startup taint
+// and were not evicted.
 type checkedReport struct {
 	names       string
 	unprotected []string
+	// recheckAt is set while an eviction waits for the agent or for a disruption budget.
+	recheckAt time.Time
 }
 
 func (b *bypassedPods) stopWatch() {
@@ -124,7 +130,7 @@ func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.
 		return err
 	}
 
-	complete, err := r.checkReports(ctx, s, b.events.List(bypassedEvents.Kind))
+	complete, err := r.checkReports(ctx, s, b.events.List(bypassedEvents.Kind), now)
 	if complete && !needsWatch() {
 		b.stopWatch()
 	}
@@ -133,9 +139,9 @@ func (r *Reconciler) reportBypassedPods(ctx context.Context, s *scope, now time.
 	return err
 }
 
-// checkReports sets the condition from the latest Event of each Node. It lists the Pods of a Node only if its report
-// has changed. The stored condition stays until all reports are checked.
-func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client.Object) (complete bool, err error) {
+// checkReports evicts Pods and sets the condition, from the latest Event of each Node. It lists the Pods of a Node only if
+// its report has changed, or an eviction has to be repeated. The stored condition stays until all reports are checked.
+func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client.Object, now time.Time) (complete bool, err error) {
 	latest := map[string]corev1.Event{}
 	for _, event := range events {
 		keepLatest(latest, *event.(*corev1.Event))
@@ -143,14 +149,17 @@ func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client
 
 	checked := s.state.bypassed.checked
 	maps.DeleteFunc(checked, func(node string, report checkedReport) bool {
-		return report.names != latest[node].Annotations[agent.PodNamesAnnotation]
+		isDue := !report.recheckAt.IsZero() && !now.Before(report.recheckAt)
+		return isDue || report.names != latest[node].Annotations[agent.PodNamesAnnotation]
 	})
+	maps.DeleteFunc(s.state.bypassed.evictions, func(node string, first firstEviction) bool { return first.boot != s.state.nodes.boots[node] })
+
 	var pods, uncheckedNodes []string
 	lists := 0
 	for node, event := range latest {
 		names, hasNames := event.Annotations[agent.PodNamesAnnotation]
 		switch {
-		case !s.state.nodes.names.Has(node): // An Event outlives its Node.
+		case s.state.nodes.boots[node] == "": // An Event outlives its Node.
 			continue
 		case !hasNames:
 			uncheckedNodes = append(uncheckedNodes, node)
@@ -160,35 +169,47 @@ func (r *Reconciler) checkReports(ctx context.Context, s *scope, events []client
 			return false, nil
 		default:
 			lists++
-			checked[node], err = r.checkReport(ctx, s.key, node, names)
+			checked[node], err = r.checkReport(ctx, s, node, names, now)
 			if err != nil {
 				return false, err
 			}
 		}
 		pods = append(pods, checked[node].unprotected...)
+		s.requeueAfter(max(checked[node].recheckAt.Sub(now), 0))
 	}
 
 	s.setBypassed(pods, uncheckedNodes)
 	return true, nil
 }
 
-// checkReport reads the tolerations of the Pods that the agent of a Node has named.
-func (r *Reconciler) checkReport(ctx context.Context, cluster client.ObjectKey, node, names string) (checkedReport, error) {
+// checkReport reads the Pods that the agent of a Node has named, and evicts those that have overtaken the agent.
+func (r *Reconciler) checkReport(ctx context.Context, s *scope, node, names string, now time.Time) (checkedReport, error) {
 	pods := &corev1.PodList{}
-	err := r.Clusters.Do(ctx, cluster, func(live client.Client) error {
+	err := r.Clusters.Do(ctx, s.key, func(live client.Client) error {
 		return live.List(ctx, pods, client.MatchingFields{"spec.nodeName": node})
 	})
 	if err != nil {
 		return checkedReport{}, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
 	}
 
-	report := checkedReport{names: names}
+	var bypassed []corev1.Pod
 	named := strings.Split(names, ",")
-	for _, pod := range pods.Items {
-		name := pod.Namespace + "/" + pod.Name
-		if slices.Contains(named, name) && !gate.Aether.ToleratedBy(&pod.Spec) {
-			report.unprotected = append(report.unprotected, name)
+	for i := range pods.Items {
+		pod := &pods.Items[i]
+		isNamed := slices.Contains(named, client.ObjectKeyFromObject(pod).String())
+		if isNamed && !gate.Aether.ToleratedBy(&pod.Spec) && !eviction.HasEnded(pod) {
+			bypassed = append(bypassed, *pod)
 		}
+	}
+
+	report := checkedReport{names: names}
+	var needsRetry bool
+	report.unprotected, needsRetry, err = r.evictOvertakingPods(ctx, s, node, bypassed, agentReadySince(pods.Items), now)
+	if err != nil {
+		return checkedReport{}, err
+	}
+	if needsRetry {
+		report.recheckAt = now.Add(nodeRecheckInterval)
 	}
 	return report, nil
 }

@@ -26,7 +26,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -69,7 +68,7 @@ func (l *podLister) List(_ context.Context, list client.ObjectList, _ ...client.
 func clusterWithNodeA() (*Reconciler, *scope, *podLister) {
 	live := &podLister{}
 	s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
-	s.state.nodes.names = sets.New("a")
+	s.state.nodes.boots = map[string]string{"a": "first"}
 	return &Reconciler{Clusters: workload.Clusters{ClusterCache: fixedClient{live: live}}}, s, live
 }
 
@@ -100,8 +99,8 @@ func TestCheckReportsWarnsOnlyAboutPodsThatDoNotTolerateTheTaint(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			r, s, _ := clusterWithNodeA()
-			g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/web")})).To(BeTrue())
-			g.Expect(r.checkReports(t.Context(), s, row.events)).To(BeTrue())
+			g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/web")}, time.Now())).To(BeTrue())
+			g.Expect(r.checkReports(t.Context(), s, row.events, time.Now())).To(BeTrue())
 			g.Expect(health.JudgeObject(s.installation, time.Now()).Health).To(Equal(row.health))
 			g.Expect(conditions.GetMessage(s.installation, aether.PodsBypassedCondition)).To(MatchRegexp(row.message))
 		})
@@ -113,16 +112,16 @@ func TestCheckReportsListsPodsOncePerReportAndKeepsTheWarningAfterAnError(t *tes
 	r, s, live := clusterWithNodeA()
 	var events []client.Object
 	for i := range maxPodLists + 1 {
-		s.state.nodes.names.Insert(strconv.Itoa(i))
+		s.state.nodes.boots[strconv.Itoa(i)] = "first"
 		events = append(events, reportOf(strconv.Itoa(i), "shop/web"))
 	}
-	g.Expect(r.checkReports(t.Context(), s, events)).To(BeFalse())
+	g.Expect(r.checkReports(t.Context(), s, events, time.Now())).To(BeFalse())
 	g.Expect(s.result.RequeueAfter).To(Equal(time.Second))
-	g.Expect(r.checkReports(t.Context(), s, events)).To(BeTrue())
+	g.Expect(r.checkReports(t.Context(), s, events, time.Now())).To(BeTrue())
 	g.Expect(live.lists).To(Equal(len(events)))
 
 	live.err = errors.New("the request was rejected")
-	g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/db")})).Error().To(MatchError(live.err))
+	g.Expect(r.checkReports(t.Context(), s, []client.Object{reportOf("a", "shop/db")}, time.Now())).Error().To(MatchError(live.err))
 	g.Expect(conditions.GetMessage(s.installation, aether.PodsBypassedCondition)).To(HavePrefix("21 Pod(s)"))
 }
 

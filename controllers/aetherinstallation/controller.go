@@ -105,7 +105,7 @@ type clusterState struct {
 func newClusterState() *clusterState {
 	return &clusterState{
 		drift:     driftBackoff{objects: map[string]*driftHistory{}},
-		bypassed:  bypassedPods{checked: map[string]checkedReport{}},
+		bypassed:  bypassedPods{checked: map[string]checkedReport{}, evictions: map[string]firstEviction{}},
 		diagnoses: map[string]diagnosis{},
 	}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package aetherinstallation
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -43,6 +44,10 @@ const (
 	// field manager, an older provider release would delete the list by server-side apply after a rollback.
 	installedNodesManager = v1alpha1.AetherFieldManager + "-nodes"
 
+	// evictsSinceAnnotation on that ConfigMap holds the time from which the manager evicts the Pods that start without Aether.
+	// It is the first time at which a release that evicts them has seen the installation.
+	evictsSinceAnnotation = "5spot.finos.org/evicts-since"
+
 	// nodeRecheckInterval is how often Nodes are listed while some have lost, or would lose, their agent.
 	// Polling is needed because this controller does not watch Nodes.
 	nodeRecheckInterval = 30 * time.Second
@@ -57,6 +62,8 @@ type nodeSnapshot struct {
 	pods  []corev1.Pod
 	// installed holds the UIDs of the Nodes that are known to have the CNI plugin.
 	installed sets.Set[string]
+	// evictsSince is the time in evictsSinceAnnotation. It is zero without the ConfigMap.
+	evictsSince time.Time
 }
 
 // nodeSummary is the small part of a nodeSnapshot that is kept between reconciles.
@@ -65,8 +72,10 @@ type nodeSummary struct {
 	resourceVersion string
 	// takenAt is the time of the snapshot, and notBefore is the earliest time for the next one.
 	takenAt, notBefore time.Time
-	// names holds the names of all Nodes.
-	names sets.Set[string]
+	// boots maps the name of each Node to a text that changes when the Node reboots or is replaced.
+	boots map[string]string
+	// installedAt is when the agent DaemonSet was created. evictsSince is copied from the snapshot.
+	installedAt, evictsSince time.Time
 	// lostAgent names the Nodes that have the CNI plugin but can no longer run an agent.
 	lostAgent []string
 	// canaryNodes are the Nodes on which a test Pod can verify the agents. canaryHash identifies the version
@@ -114,9 +123,12 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 	summary.resourceVersion = ds.ResourceVersion
 	summary.takenAt = time.Now()
 	summary.notBefore = summary.takenAt.Add(time.Duration(len(s.snapshot.nodes)/snapshotNodesPerSecond) * time.Second)
-	summary.names = sets.New[string]()
+	summary.installedAt = ds.CreationTimestamp.Time
+	summary.evictsSince = s.snapshot.evictsSince
+	summary.boots = map[string]string{}
 	for i := range s.snapshot.nodes {
-		summary.names.Insert(s.snapshot.nodes[i].Name)
+		node := &s.snapshot.nodes[i]
+		summary.boots[node.Name] = string(node.UID) + "/" + node.Status.NodeInfo.BootID
 	}
 
 	summary.lostAgent = s.snapshot.nodesThatLostAgent(ds)
@@ -146,7 +158,7 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 		}
 		for _, node := range page.Items {
 			node.ManagedFields = nil
-			node.Status = corev1.NodeStatus{}
+			node.Status = corev1.NodeStatus{NodeInfo: corev1.NodeSystemInfo{BootID: node.Status.NodeInfo.BootID}}
 			snapshot.nodes = append(snapshot.nodes, node)
 		}
 	}
@@ -170,8 +182,16 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 		}
 	}
 
-	if stored != nil && !snapshot.installed.Equal(recorded) {
-		_, err = writeParent(ctx, live, parentData(installedNodesKey, strings.Join(sets.List(snapshot.installed), ",")), installedNodesManager)
+	if stored == nil {
+		return snapshot, nil
+	}
+
+	storedSince, _ := time.Parse(time.RFC3339, stored.Annotations[evictsSinceAnnotation]) // An invalid time is replaced.
+	snapshot.evictsSince = cmp.Or(storedSince, time.Now().Truncate(time.Second))
+	if storedSince.IsZero() || !snapshot.installed.Equal(recorded) {
+		record := parentData(installedNodesKey, strings.Join(sets.List(snapshot.installed), ",")).
+			WithAnnotations(map[string]string{evictsSinceAnnotation: snapshot.evictsSince.UTC().Format(time.RFC3339)})
+		_, err = writeParent(ctx, live, record, installedNodesManager)
 	}
 	return snapshot, err
 }
