@@ -16,7 +16,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package bypassed_test tests on a real node with flannel that the manager reports Pods that run without Aether.
+// Package bypassed_test tests on a real node that the manager evicts or reports the Pods that run without Aether.
 package bypassed_test
 
 import (

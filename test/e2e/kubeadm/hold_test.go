@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -86,24 +87,29 @@ func followingPool(name string, changes ...func(*clusterv1.MachineDeployment)) c
 	}
 }
 
+func holdUntilTainted(holds bool) change {
+	return func(sm *v1alpha1.ScheduledMachine) { sm.Spec.HoldUntilTainted = holds }
+}
+
 func expectRunning(pod *corev1.Pod) {
 	GinkgoHelper()
 	Eventually(expectations.Get(ctx, workload.Client, pod)).Should(HaveField("Status.Phase", corev1.PodRunning))
 }
 
-var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the documented ScheduledMachine",
+var _ = DescribeTable("A hold keeps pending Pods off the Node of the documented ScheduledMachine",
 	func(name string, stopManager bool, kubeletArgs []bootstrapv1.Arg, wantTaints []string, changes ...change) {
 		var intolerant []*corev1.Pod
 		for i := range 10 {
 			intolerant = append(intolerant, createPod(fmt.Sprint(name, "-", i), name, func(p *corev1.Pod) { p.Spec.Tolerations = nil }))
 		}
 		tolerant := createPod(name+"-tolerant", name)
-		sm := create(name, append([]change{fromDocs(kubeletArgs...)}, changes...)...)
+		sm := create(name, append([]change{fromDocs(kubeletArgs...), holdUntilTainted(true)}, changes...)...)
 
 		By("waiting until Cluster API has initialized the Node, which has no CNI yet")
 		node := expectations.Get(ctx, workload.Client, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})
 		Eventually(node).Should(HaveField("Annotations", HaveKey(clusterv1.MachineAnnotation)))
 		Expect(node(Default)).NotTo(Satisfy(util.IsNodeReady))
+		Eventually(node).Should(Satisfy(taints.IsHeld))
 
 		installCNI := func() { Expect(env.InstallCNI(ctx, client.ObjectKeyFromObject(sm))).To(Succeed()) }
 		if stopManager {
@@ -124,6 +130,7 @@ var _ = DescribeTable("holdUntilTainted keeps pending Pods off the Node of the d
 			Expect(expectations.Get(ctx, workload.Client, pod)(Default).Spec.NodeName).To(BeEmpty(), "Pod %s", pod.Name)
 		}
 	},
+	Entry("without any setting", "held-automatically", false, nil, []string{batch}, holdUntilTainted(false)),
 	Entry("while the manager runs", "held-running", false, nil, []string{batch}),
 	Entry("if the manager is stopped when the Node becomes Ready", "held-stopped", true, nil, []string{batch}),
 	Entry("if the templates come from a pool", "held-follower", true, nil, []string{batch}, followingPool("held-follower")),

@@ -54,15 +54,13 @@ func installGate() agents {
 // installAether installs Aether, whose guard never runs on simulated hosts. It does not run in a sleeping Cluster either.
 func installAether() agents {
 	GinkgoHelper()
-	DeferCleanup(func() { // This runs after the deletion of the AetherAddon.
-		installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}}
-		Eventually(expectations.Gone(ctx, env.Client, installation)).Should(BeTrue())
-	})
 	addon := &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}}
 	addon.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan
+	DeferCleanup(func() { Eventually(expectations.Gone(ctx, env.Client, addon)).Should(BeTrue()) })
 	expectations.Create(ctx, env.Client, addon)
-	Eventually(expectations.Condition(ctx, env.Client, &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}},
-		v1alpha1.GuardReadyCondition)).Should(Equal("False/" + v1alpha1.StartingReason))
+
+	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}}
+	Eventually(expectations.Condition(ctx, env.Client, installation, v1alpha1.GuardReadyCondition)).Should(Equal("False/" + v1alpha1.StartingReason))
 
 	ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 	Eventually(expectations.Get(ctx, workload.Client, ds)).ShouldNot(BeNil())

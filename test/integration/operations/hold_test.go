@@ -106,6 +106,10 @@ func (h k0sHost) join() {
 func (h k0sHost) snapshot() []any {
 	GinkgoHelper()
 	machine := expectations.Get(ctx, env.Client, machineNamed(h.sm.Name))(Default)
+	if !machine.Status.NodeRef.IsDefined() { // Until the Node has joined, the manager keeps this record up to date.
+		delete(machine.Annotations, v1alpha1.InitialTaintsAnnotation)
+	}
+
 	config := h.config()
 	return []any{machine.UID, machine.Annotations, machine.Spec, config.GetUID(), config.GetAnnotations(), config.Object["spec"]}
 }
