@@ -119,9 +119,9 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine, a ScheduledPool and a NodeGate on real Kubernetes control planes.")
 	t.heading("Setting up")
 	realNodes := backend == infrav1.KubeletBackend
-	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.CAPICore, binaries.CAPIKubeadm, binaries.Kubectl}
+	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.KubeScheduler, binaries.CAPICore, binaries.CAPIKubeadm, binaries.Kubectl}
 	if realNodes {
-		required = append(required, binaries.KubeScheduler, binaries.Kubelet, binaries.KubeProxy, binaries.Kubeadm)
+		required = append(required, binaries.Kubelet, binaries.KubeProxy, binaries.Kubeadm)
 	}
 	bin, err := binaries.Ensure(ctx, t.out, required...)
 	if err != nil {
@@ -148,12 +148,12 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	} else if policyErr != nil {
 		return policyErr
 	}
-	t.printf("starting workload cluster workload-1, with kube-controller-manager")
+	t.printf("starting workload cluster workload-1, with kube-controller-manager and kube-scheduler")
 	add := e.AddWorkload
 	if realNodes {
 		add = e.AddNodeWorkload
 	}
-	w, err := add(ctx, "workload-1", controlplane.Options{ControllerManager: true})
+	w, err := add(ctx, "workload-1", controlplane.Options{ControllerManager: true, Scheduler: true})
 	if err != nil {
 		return err
 	}

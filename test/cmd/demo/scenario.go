@@ -137,6 +137,11 @@ func (s *scenario) createMachine(ctx context.Context) error {
 	if err := s.waitFor(ctx, "the Node to join", func() (bool, error) { return found(s.node(ctx, node)) }); err != nil {
 		return err
 	}
+	if s.backend == infrav1.SimulatedBackend { // A real node of the demo has its CNI at once, so its hold is too short to show.
+		if err := s.showHold(ctx); err != nil {
+			return err
+		}
+	}
 	if err := s.waitFor(ctx, "the taints to be applied", func() (bool, error) {
 		return s.hasTaints("workload=batch:NoSchedule", "dedicated=ml:NoExecute")(s.node(ctx, node), node)
 	}); err != nil {
@@ -305,7 +310,7 @@ func formatUserTaints(node *corev1.Node) string {
 func scheduledMachine(backend infrav1.BackendType) *v1alpha1.ScheduledMachine {
 	host := `{"backend":"kubelet"}`
 	if backend == infrav1.SimulatedBackend {
-		host = `{"simulated":{"readyAfter":"2s"}}`
+		host = `{"simulated":{"readyAfter":"10s"}}`
 	}
 	return environment.ScheduledMachine("workload-1", name,
 		environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"),

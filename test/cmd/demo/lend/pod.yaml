@@ -4,7 +4,7 @@ kind: Pod
 metadata:
   name: job
 spec:
-  nodeName: pc-001   # The demo has no scheduler.
+  nodeName: pc-001
   tolerations: [{key: lent, value: "true", effect: NoSchedule}]
   restartPolicy: Never
   containers:
