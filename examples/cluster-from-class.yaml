@@ -11,7 +11,7 @@ spec:
     variables:
     - name: nodeTaints # Applies to each Node, unless its pool overrides it. A ScheduledMachine with labelsAndTaints gets the value of its pool.
       value: [{key: tier, value: standard, effect: PreferNoSchedule}]
-    - name: holdUntilTainted # Keep Pods off the new Nodes of the pools until they have their taints.
+    - name: holdUntilTainted # Optional: new Nodes register with the pending taint, so no wrong Pod starts even for a moment.
       value: true
     workers:
       machineDeployments:

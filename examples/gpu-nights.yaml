@@ -12,4 +12,3 @@ spec:
     timezone: Europe/Berlin
     windows: [{days: [mon-fri], start: "20:00", end: "06:00"}]
   nodeTaints: [{key: example.com/nights-only, effect: PreferNoSchedule}]
-  holdUntilTainted: true      # Otherwise, Pods can arrive before even a NoSchedule taint.

@@ -9,7 +9,6 @@ spec:
   schedule: {daysOfWeek: [mon-fri], hoursOfDay: ["9-17"]}
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: KubeadmConfigTemplate, name: my-cluster-worker}
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
-  holdUntilTainted: true
   nodeTaints:
   - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule}   # Reserved prefix. Set a role as a label in spec.machineTemplate.
   - {key: node.kubernetes.io/unschedulable, effect: NoSchedule}        # The prefix is reserved for Kubernetes.

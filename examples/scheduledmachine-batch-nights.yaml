@@ -13,8 +13,6 @@ spec:
   infrastructureRef: {apiGroup: infrastructure.cluster.x-k8s.io, kind: DevMachineTemplate, name: my-cluster-worker}
   machineTemplate:
     labels: {node-role.kubernetes.io/batch: ""}          # Cluster API copies this label to the Node.
-  # Keep Pods off the new Node until its taints are applied.
-  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
   shutdownWhenIdle: true                                 # After the window ends, wait for running jobs to finish.

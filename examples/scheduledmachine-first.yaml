@@ -9,8 +9,6 @@ spec:
   schedule:
     daysOfWeek: [mon-sun]
     hoursOfDay: ["0-23"]
-  # Keep Pods off the new Node until its taints are applied.
-  holdUntilTainted: true
   # On a real host, add {key: workload, operator: Exists} to the tolerations of the GPU's driver and device plugin,
   # and of Node Feature Discovery. Otherwise, the host offers no GPU. gates/nvidia.yaml names their Helm values.
   nodeTaints:

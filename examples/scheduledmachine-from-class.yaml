@@ -15,8 +15,5 @@ spec:
   machineTemplate:
     labels:
       node.cluster.x-k8s.io/workload: night # Cluster API copies labels with this prefix to the Node.
-  # Keep Pods off the new Node until its taints are applied.
-  # The manager adds the pending taint only for kubeadm, k0s, RKE2 and k3s. In the demo, the Cluster's variable holdUntilTainted adds it.
-  holdUntilTainted: true
   nodeTaints:
   - {key: shift, value: night, effect: NoSchedule}

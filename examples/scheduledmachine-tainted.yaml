@@ -16,8 +16,6 @@ spec:
   machineTemplate:
     labels:
       node.cluster.x-k8s.io/workload: gpu                   # Cluster API copies labels with this prefix to the Node.
-  # Keep Pods off the new Node until its taints are applied.
-  holdUntilTainted: true
   nodeTaints:
   # NoSchedule keeps off new Pods that do not tolerate the taint. Running Pods stay.
   - {key: nvidia.com/gpu, value: present, effect: NoSchedule}

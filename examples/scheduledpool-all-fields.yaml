@@ -39,6 +39,4 @@ spec:
   nodeDrainTimeout: 10m                           # default: no limit; required if outside is 0
 
   # Which Pods may use them.
-  # Not held: Pods can arrive before these taints, unless you add the pending taint to the taints of the MachineDeployment.
-  # docs/api/node-taints.md has that line.
   nodeTaints: [{key: team, value: ci, effect: NoSchedule}]   # default: none

@@ -1,10 +1,4 @@
 # CI runners that run on weekdays until 20:00. Only CI jobs use them, and no job starts too late to finish.
-#
-# Not held: a ScheduledPool cannot change the taints with which its Nodes register.
-# With kubeadm, add this line to spec.template.spec of the MachineDeployment, which replaces no Machine. Without it, any
-# waiting Pod can start on a new Node before the Node is tainted. docs/api/node-taints.md has its requirements.
-#
-#   taints: [{key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule, propagation: OnInitialization}]
 apiVersion: 5spot.finos.org/v1alpha1
 kind: ScheduledPool
 metadata:

@@ -13,7 +13,6 @@ spec:
     - {days: [mon-fri], start: "08:00", end: "18:00"}
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
-  holdUntilTainted: true   # See docs/api/node-taints.md#keep-pods-off-a-new-node.
   bootstrapSpec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1beta2
     kind: K0sWorkerConfig

@@ -12,7 +12,7 @@ spec:
     - {days: [mon-fri], start: "08:00", end: "18:00"}
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}
-  holdUntilTainted: true
+  holdUntilTainted: true   # Optional. See docs/how-to/register-held-nodes.md.
   bootstrapSpec:
     apiVersion: bootstrap.cluster.x-k8s.io/v1alpha3
     kind: TalosConfig

@@ -37,7 +37,6 @@ import (
 var (
 	yamlBlock       = regexp.MustCompile("(?s)```yaml\n(.*?)```")
 	reservingEffect = regexp.MustCompile(`\bNo(Schedule|Execute)\b`)
-	reasonNotToHold = regexp.MustCompile(`# Not held: \S+`)
 )
 
 // yamlDocuments returns the documents of a YAML file, or of all YAML blocks of a page.
@@ -130,12 +129,11 @@ func bootstrapLacksPendingTaint(spec map[string]any, documents []string) bool {
 	})
 }
 
-// Without holdUntilTainted, the scheduler binds waiting Pods to a new Node before the manager can taint it.
-func TestManifestsThatReserveANodeHoldItOrSayWhyNot(t *testing.T) {
+// Otherwise, each Node of such a manifest gets the Warning PendingTaintMissing.
+func TestManifestsThatSetHoldUntilTaintedRegisterTheirNodesWithThePendingTaint(t *testing.T) {
 	g := NewWithT(t)
 	files, err := filepath.Glob("../../templates/*.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	files = append(files, "../cmd/demo/lend/shared.yaml", "../cmd/demo/lend/host.yaml")
 	pages, err := doctest.All()
 	g.Expect(err).NotTo(HaveOccurred())
 	for _, page := range pages {
@@ -149,20 +147,22 @@ func TestManifestsThatReserveANodeHoldItOrSayWhyNot(t *testing.T) {
 	var held, notHeld []string
 	for _, file := range files {
 		for _, document := range yamlDocuments(g, file) {
-			if !strings.Contains(document, "nodeTaints") || reasonNotToHold.MatchString(document) {
+			if !strings.Contains(document, "nodeTaints") {
 				continue
 			}
 			var manifest any
 			g.Expect(yaml.Unmarshal([]byte(document), &manifest)).To(Succeed(), file)
 			for _, spec := range reservations(manifest) {
-				if setsHold(spec, manifest) && !bootstrapLacksPendingTaint(spec, all) {
-					held = append(held, file)
-				} else {
+				switch {
+				case !setsHold(spec, manifest):
+				case bootstrapLacksPendingTaint(spec, all):
 					notHeld = append(notHeld, file)
+				default:
+					held = append(held, file)
 				}
 			}
 		}
 	}
-	g.Expect(notHeld).To(BeEmpty(), `set holdUntilTainted and register the Node with the pending taint, or add the comment "# Not held: REASON"`)
-	g.Expect(held).To(ContainElements("../../templates/cluster-template-scheduled.yaml", "../../"+lendHosts, "../../templates/cluster-template-clusterclass.yaml"))
+	g.Expect(notHeld).To(BeEmpty(), "register the Node with the pending taint, or remove holdUntilTainted")
+	g.Expect(held).To(ContainElements("../../templates/cluster-template-scheduled.yaml", "../../templates/cluster-template-clusterclass.yaml"))
 }

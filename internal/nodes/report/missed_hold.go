@@ -51,7 +51,7 @@ func isUninitialized(node *corev1.Node) bool {
 // missedHold returns the condition NodeHeld for a Node that should have registered with the pending taint, but did not.
 func missedHold(in decide.Input, node *corev1.Node) *metav1.Condition {
 	return condition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, fmt.Sprintf(
-		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/api/node-taints.md)",
+		"Node %s registered without the taint %s:NoSchedule, so holdUntilTainted cannot keep Pods off it. %s (see docs/how-to/register-held-nodes.md)",
 		node.Name, v1alpha1.PendingTaint, remedyForMissedHold(in)))
 }
 

@@ -39,7 +39,7 @@ const (
 	hostTaint = "example.com/nights-only"
 )
 
-// reservedHost returns the README's ScheduledMachine with an active schedule, and with NoSchedule as its taint's effect.
+// reservedHost returns the README's ScheduledMachine with an active schedule, holdUntilTainted, and NoSchedule as its taint's effect.
 func reservedHost(name string) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	readme, err := doctest.Read("README.md")
@@ -51,6 +51,7 @@ func reservedHost(name string) *v1alpha1.ScheduledMachine {
 	sm.Name = name
 	sm.Spec.Schedule = environment.AlwaysOpen()
 	sm.Spec.NodeTaints = environment.ParseTaints(hostTaint + ":NoSchedule")
+	sm.Spec.HoldUntilTainted = true
 	return sm
 }
 
@@ -83,8 +84,8 @@ func boundPods(g Gomega) (names []string) {
 	return names
 }
 
-// The hosts are Ready as soon as they register. Without the hold, the scheduler is then faster than the manager.
-var _ = It("Ten hosts with the README's manifest and a NoSchedule taint get only the waiting Pods that tolerate all their taints", func() {
+// The hosts are Ready as soon as they register. Without holdUntilTainted, the scheduler is then faster than the manager.
+var _ = It("Ten hosts with the README's manifest, holdUntilTainted and a NoSchedule taint get only the waiting Pods that tolerate all their taints", func() {
 	var hosts []*v1alpha1.ScheduledMachine
 	for i := range 10 {
 		name := fmt.Sprintf("reserved-%d", i)

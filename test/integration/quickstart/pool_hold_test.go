@@ -41,7 +41,7 @@ import (
 // addDocumentedLine adds the line with which the manual holds the new Nodes of a pool.
 func addDocumentedLine(md *clusterv1.MachineDeployment) {
 	GinkgoHelper()
-	page, err := os.ReadFile("../../../docs/api/node-taints.md")
+	page, err := os.ReadFile("../../../docs/how-to/register-held-nodes.md")
 	Expect(err).NotTo(HaveOccurred())
 	lines := regexp.MustCompile(`(?m)^taints: .*\n.*OnInitialization.*$`).FindAll(page, -1)
 	Expect(lines).To(HaveLen(1))

@@ -11,7 +11,6 @@ spec:
   gracefulShutdownTimeout: 0s   # Start the drain as soon as the window closes.
   nodeTaints:
   - {key: lent, value: "true", effect: NoSchedule}
-  holdUntilTainted: true        # Keep Pods off the Node until it has that taint.
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: HostConfigTemplate, name: lent-hosts}
   infrastructureSpec:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta2

@@ -28,21 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-func TestPreviewAdvisesTheHoldOnceIfPodsCanArriveBeforeANoScheduleTaint(t *testing.T) {
+func TestPreviewPromisesThePoolsHoldOnlyIfKubeadmRegistersTheNodeWithIt(t *testing.T) {
 	for name, row := range map[string]struct {
-		bootstrap, ofPool, effect, copies, holds string
-		want                                     int
+		bootstrap, ofPool, copies string
+		isPromised                bool
 	}{
-		"NoSchedule":                   {"KubeadmConfigTemplate", "gpu", "NoSchedule", "false", "false", 1},
-		"PreferNoSchedule":             {"RKE2ConfigTemplate", "gpu", "PreferNoSchedule", "false", "false", 0},
-		"held":                         {"RKE2ConfigTemplate", "gpu", "NoSchedule", "true", "true", 0},
-		"the pool's taint":             {"RKE2ConfigTemplate", "gpu", "PreferNoSchedule", "true", "false", 1},
-		"the pool's taint and kubeadm": {"KubeadmConfigTemplate", "gpu", "PreferNoSchedule", "true", "false", 0},
-		"both taints":                  {"RKE2ConfigTemplate", "gpu", "NoSchedule", "true", "false", 1},
-
-		"the pool's pending taint":             {"RKE2ConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "true", "false", 1},
-		"the pool's pending taint and kubeadm": {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "true", "false", 0},
-		"a pending taint that is not copied":   {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "NoSchedule", "false", "false", 1},
+		"the pool's pending taint and kubeadm": {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "true", true},
+		"another bootstrap provider":           {"RKE2ConfigTemplate", v1alpha1.PendingTaint, "true", false},
+		"a pending taint that is not copied":   {"KubeadmConfigTemplate", v1alpha1.PendingTaint, "false", false},
+		"another taint":                        {"KubeadmConfigTemplate", "gpu", "true", false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := &fleetfixture.Fleet{}
@@ -53,10 +47,11 @@ func TestPreviewAdvisesTheHoldOnceIfPodsCanArriveBeforeANoScheduleTaint(t *testi
 				Taints:            []clusterv1.MachineTaint{{Key: row.ofPool, Effect: "NoSchedule"}},
 			}
 			plugintest.LogInToFleet(t, f)
-			manifest := strings.NewReplacer("NoSchedule", row.effect, "gpu}", "gpu, labelsAndTaints: "+row.copies+"}", "true", row.holds).Replace(followerManifest)
+			manifest := strings.NewReplacer("gpu}", "gpu, labelsAndTaints: "+row.copies+"}", "true", "false").Replace(followerManifest)
 
-			countAdvice := func(out string) int { return strings.Count(out, "are applied: set spec.holdUntilTainted to true.\n") }
-			NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", plugintest.WriteFile(t, manifest))).To(WithTransform(countAdvice, Equal(row.want)))
+			hasPromise := func(out string) bool { return strings.Contains(out, "The pool's taint "+v1alpha1.PendingTaint) }
+			NewWithT(t).Expect(plugin.Execute(t, "preview", "-f", plugintest.WriteFile(t, manifest))).To(
+				And(WithTransform(hasPromise, Equal(row.isPromised)), Not(ContainSubstring("holdUntilTainted"))))
 		})
 	}
 }
