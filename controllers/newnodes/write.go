@@ -33,9 +33,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// FieldManager identifies the controller's writes to Nodes.
-const FieldManager = "5spot-newnodes"
-
 // write performs a step in one request. It sends none if the Node already shows the result.
 func (r *Reconciler) write(ctx context.Context, live client.Client, s situation, next step) (isWritten bool, err error) {
 	var aether *gate.AetherAgent
@@ -47,7 +44,7 @@ func (r *Reconciler) write(ctx context.Context, live client.Client, s situation,
 		}
 	}
 
-	written, err := taints.Write(ctx, live, s.node, FieldManager, func(node *corev1.Node) {
+	written, err := taints.Write(ctx, live, s.node, taints.NewNodeFieldManager, func(node *corev1.Node) {
 		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, taints.IsAutomaticHold)
 		delete(node.Annotations, v1alpha1.OpenForAnnotation)
 

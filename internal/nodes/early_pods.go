@@ -151,7 +151,7 @@ func describeRemaining(node *corev1.Node, late string, result eviction.Result) s
 // removeLateTaintsAnnotation needs no current Node, so it cannot conflict with the kubelet's writes.
 func removeLateTaintsAnnotation(ctx context.Context, live client.Client, node *corev1.Node) error {
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:null}}}`, node.UID, v1alpha1.LateTaintsAnnotation)
-	err := live.Patch(ctx, node.DeepCopy(), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(v1alpha1.NodeFieldManager))
+	err := live.Patch(ctx, node.DeepCopy(), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(taints.NewNodeFieldManager))
 	return client.IgnoreNotFound(err)
 }
 

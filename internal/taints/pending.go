@@ -36,6 +36,9 @@ func IsHeld(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.PendingTaint })
 }
 
+// NewNodeFieldManager is the field manager of the automatic hold, and of the annotations that only a new Node has.
+const NewNodeFieldManager = "5spot-newnodes"
+
 // automaticHold is the pending taint that the manager adds to a Node that has registered without one. Its value tells it
 // from the pending taint that a user has asked for, which stays for as long as it takes to apply the declared taints.
 var automaticHold = corev1.Taint{Key: v1alpha1.PendingTaint, Value: "automatic", Effect: corev1.TaintEffectNoSchedule}

@@ -107,5 +107,5 @@ func host(sm *v1alpha1.ScheduledMachine) *nodes.Node {
 // ourWrites returns the manager's writes to a Node.
 func ourWrites(node string) []controlplane.AuditEvent {
 	GinkgoHelper()
-	return expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node})
+	return expectations.Writes(workload.ControlPlane, expectations.ByManagerExceptForNewNodes, "nodes", client.ObjectKey{Name: node})
 }

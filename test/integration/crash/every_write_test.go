@@ -204,9 +204,9 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 // those Nodes. A write that timed out may count or not, because the audit log does not show whether it succeeded.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
-	answered := expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})
+	answered := expectations.Writes(workload.ControlPlane, expectations.ByManagerExceptForNewNodes, "nodes", client.ObjectKey{Name: sm.Name})
 	late, err := workload.Audit(func(e controlplane.AuditEvent) bool {
-		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManager(e)
+		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManagerExceptForNewNodes(e)
 	})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(times).To(And(BeNumerically(">=", len(answered)), BeNumerically("<=", len(answered)+len(late))),
@@ -237,7 +237,7 @@ func expectUntouched(machine *clusterv1.Machine) {
 
 // updatesOf counts the managers' writes to the metadata or spec of the latest Machine with this name.
 func updatesOf(machine *clusterv1.Machine) (n int) {
-	for _, write := range expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(machine)) {
+	for _, write := range expectations.Writes(env.Management, expectations.ByManagerExceptForNewNodes, "machines", client.ObjectKeyFromObject(machine)) {
 		switch {
 		case write.Verb == "create":
 			n = 0

@@ -31,6 +31,7 @@ import (
 	. "github.com/onsi/gomega"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 )
@@ -140,6 +141,9 @@ func (g *gate) response(released <-chan struct{}) func(*http.Request, int) fault
 func (g *gate) trackOf(r *http.Request) (t *track, name, write string) {
 	d := fault.Describe(r)
 	if !d.Write() || d.Resource == "events" || d.Resource == "leases" || !strings.Contains(r.UserAgent(), managerAgent) {
+		return nil, "", ""
+	}
+	if r.URL.Query().Get("fieldManager") == taints.NewNodeFieldManager { // Only the speed of a host decides whether it gets these.
 		return nil, "", ""
 	}
 	write = d.Verb + " " + d.Resource

@@ -47,6 +47,7 @@ func installGate() agents {
 	GinkgoHelper()
 	ds := createDaemonSet("storage", tolerating(""))
 	nodeGate := expectations.Create(ctx, env.Client, environment.NodeGate(ds))
+	Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)), "the gate applies to the Cluster")
 	Eventually(expectations.Condition(ctx, env.Client, nodeGate, v1alpha1.ReadyCondition)).Should(Equal("True/Active"))
 	return agents{daemonSet: ds, key: gate.Key(nodeGate.Spec.Taint.Key)}
 }
@@ -56,15 +57,17 @@ func installAether() agents {
 	GinkgoHelper()
 	addon := &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}}
 	addon.Spec.DeletionPolicy = v1alpha1.DeletionPolicyOrphan
-	DeferCleanup(func() { Eventually(expectations.Gone(ctx, env.Client, addon)).Should(BeTrue()) })
+	ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
+	DeferCleanup(func() {
+		Eventually(expectations.Gone(ctx, env.Client, addon)).Should(BeTrue())
+		expectations.Delete(ctx, workload.Client, ds)
+	})
 	expectations.Create(ctx, env.Client, addon)
 
 	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}}
 	Eventually(expectations.Condition(ctx, env.Client, installation, v1alpha1.GuardReadyCondition)).Should(Equal("False/" + v1alpha1.StartingReason))
 
-	ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.Name}}
 	Eventually(expectations.Get(ctx, workload.Client, ds)).ShouldNot(BeNil())
-	DeferCleanup(func() { expectations.Delete(ctx, workload.Client, ds) })
 	return agents{daemonSet: ds, key: gate.Aether}
 }
 

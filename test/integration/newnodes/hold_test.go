@@ -26,6 +26,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -71,6 +72,7 @@ var _ = Describe("A new Node with only nodeTaints", func() {
 		for _, node := range nodes(Default) {
 			Eventually(taintsOf(node.Name)).Should(ConsistOf(reserved))
 			waitForScheduler(node.Name)
+			Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node.Name})).To(HaveLen(2), "the hold and the release")
 		}
 		Expect(wrongBindings()).To(BeEmpty())
 		Expect(nodes(Default)).To(HaveEach(HaveField("Annotations", Not(HaveKey(v1alpha1.LateTaintsAnnotation)))))

@@ -37,16 +37,17 @@ import (
 )
 
 var _ = Describe("A NodeGate that meets a problem", func() {
-	It("adds no taint while no Node is Ready, and ends a deadlock of a new cluster", func() {
+	It("taints the first Node before it is Ready, and ends a deadlock of a new cluster", func() {
 		expectations.Delete(ctx, workload.Client, healthy)
 		registered := register(addTaint)
 		Eventually(ready(nodeGate)).Should(Equal("False/AllNodesGated"))
 		plain := register()
-		Consistently(gated(plain)).Should(BeFalse())
+		Eventually(gated(plain)).Should(BeTrue())
 		Expect(gated(registered)(Default)).To(BeTrue())
 		expectations.Create(ctx, workload.Client, expectations.NewPod("operator", ""), func(p *corev1.Pod) { p.Namespace, p.Spec.Tolerations = daemonSet.Namespace, nil })
 		advance(gate.OutageDelay)
 		Eventually(gated(registered)).Should(BeFalse())
+		Eventually(gated(plain)).Should(BeFalse())
 		Eventually(ready(nodeGate)).Should(Equal("False/NoReadyPods"))
 		Eventually(problems).Should(ContainElement(HaveField("Message", ContainSubstring("from being scheduled: kube-system/operator. "))))
 	})

@@ -167,7 +167,7 @@ func removeTaint(text string) func([]corev1.Taint) []corev1.Taint {
 func requests(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	GinkgoHelper()
 	found, err := workload.Audit(func(e controlplane.AuditEvent) bool {
-		return e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManager(e)
+		return e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManagerExceptForNewNodes(e)
 	})
 	Expect(err).NotTo(HaveOccurred())
 	return found
@@ -176,7 +176,7 @@ func requests(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 // writes returns the manager's requests that changed the Node.
 func writes(sm *v1alpha1.ScheduledMachine) []controlplane.AuditEvent {
 	GinkgoHelper()
-	return expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})
+	return expectations.Writes(workload.ControlPlane, expectations.ByManagerExceptForNewNodes, "nodes", client.ObjectKey{Name: sm.Name})
 }
 
 // rejectedWrites returns the manager's writes to the Node that the API server rejected.

@@ -76,10 +76,10 @@ var _ = Describe("The nodeTaints variable", func() {
 			"the condition can be a readiness gate")
 
 		By("changing the taints")
-		before, written := machine("plain")(Default), len(writes(expectations.ByManager))
+		before, written := machine("plain")(Default), len(writes(expectations.ByManagerExceptForNewNodes))
 		edit(everywhere("team=b:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("team=b:NoSchedule"))
-		Expect(writes(expectations.ByManager)).To(HaveLen(written + 1))
+		Expect(writes(expectations.ByManagerExceptForNewNodes)).To(HaveLen(written + 1))
 		Eventually(expectations.Condition(ctx, env.Client, workload.Cluster, clusterv1.ClusterTopologyReconciledCondition)).Should(HavePrefix("True/"))
 		Expect(machine("plain")(Default).UID).To(Equal(before.UID), "no Machine is replaced")
 		Expect(taints("gpu")(Default)).To(ConsistOf("team=gpu:NoSchedule", "gpu:PreferNoSchedule"))
@@ -168,7 +168,7 @@ var _ = Describe("The nodeTaints variable", func() {
 		edit(clusterAPITaint("0"), everywhere("ours=0:NoSchedule"))
 		Eventually(taints("plain")).Should(ConsistOf("capi=0:NoSchedule", "ours=0:NoSchedule"))
 		const rounds = 5
-		ours, theirs := len(writes(expectations.ByManager)), len(writes(clusterAPI))
+		ours, theirs := len(writes(expectations.ByManagerExceptForNewNodes)), len(writes(clusterAPI))
 		for round := range rounds {
 			value := fmt.Sprint(round + 1)
 			edit(everywhere("ours=" + value + ":NoSchedule"))
@@ -176,7 +176,7 @@ var _ = Describe("The nodeTaints variable", func() {
 			Eventually(taints("plain")).Should(ConsistOf("capi="+value+":NoSchedule", "ours="+value+":NoSchedule"))
 		}
 		Expect(writes(clusterAPI)).To(HaveLen(theirs + rounds))
-		Expect(writes(expectations.ByManager)).To(HaveLen(ours + rounds))
+		Expect(writes(expectations.ByManagerExceptForNewNodes)).To(HaveLen(ours + rounds))
 
 		By("declaring the same key in the variable and on the Machine")
 		edit(everywhere("capi=mine:NoSchedule"))

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 )
@@ -38,6 +39,12 @@ type RequestFilter func(controlplane.AuditEvent) bool
 func ByManager(e controlplane.AuditEvent) bool {
 	return e.FieldManager == v1alpha1.FieldManager || e.FieldManager == v1alpha1.NodeFieldManager ||
 		strings.Contains(e.UserAgent, environment.ManagerAgent) || strings.Contains(e.UserAgent, "cluster-api-addon-provider-5spot")
+}
+
+// ByManagerExceptForNewNodes is like [ByManager], but leaves out the automatic hold and the end of the check for early Pods.
+// Whether a Node gets these writes depends on how fast it becomes Ready. The suite newnodes counts them.
+func ByManagerExceptForNewNodes(e controlplane.AuditEvent) bool {
+	return ByManager(e) && e.FieldManager != taints.NewNodeFieldManager
 }
 
 // Writes returns a client's successful writes to an object from the audit log, oldest first. resource is a plural
