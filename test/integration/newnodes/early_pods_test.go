@@ -141,7 +141,7 @@ var _ = DescribeTable("A running Node that gets its first taint keeps its Pods",
 		Eventually(func() time.Duration { return time.Since(node.CreationTimestamp.Time) }).Should(BeNumerically(">", 3*time.Second), "times have whole seconds")
 		setReady(node.Name, isReady)
 	}
-	Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.NodeTaintedCondition)).Should(BeElementOf("True/TaintsApplied", "False/NodeNotReady"))
+	Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.NodeTaintedCondition)).Should(BeElementOf("True/Applied", "False/NodeNotReady"))
 
 	expectations.Edit(ctx, env.Client, sm, environment.Taints(reserved))
 	sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, pool, reservedPool, func(sp *v1alpha1.ScheduledPool) {

@@ -111,6 +111,7 @@ func taintsOf(node string) func(Gomega) []string {
 func createHost(changes ...func(*v1alpha1.ScheduledMachine)) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	sm := environment.ScheduledMachine(cluster, uniqueName("host"), simulated(`{"readyAfter":"1h"}`))
+	sm.Spec.NodeDrainTimeout = "1s" // Cluster API would check the evicted Pods again only after 20 seconds.
 	return expectations.Create(ctx, env.Client, sm, changes...)
 }
 
