@@ -40,12 +40,14 @@ type cost struct {
 	// requests counts this provider's requests to the management cluster by verb, except those that match isFixedCost.
 	requests     map[string]int
 	coreRequests int
+	// workloadRequests counts this provider's requests to the workload cluster by verb and resource, except watches.
+	workloadRequests map[string]int
 	// hostStatusWrites counts the requests that write the status of a ScheduledMachine.
 	hostStatusWrites int
 }
 
 // measureCost calls do, and returns the cost of both managers while it runs.
-func measureCost(env *environment.Environment, manager *process.Process, do func() error) (c cost, err error) {
+func measureCost(env *environment.Environment, workload *environment.Workload, manager *process.Process, do func() error) (c cost, err error) {
 	began := time.Now()
 	ours, theirs, err := usageOfManagers(env, manager)
 	if err != nil {
@@ -73,7 +75,15 @@ func measureCost(env *environment.Environment, manager *process.Process, do func
 			}
 		}
 	}
-	return c, err
+
+	requests, workloadErr := workload.Audit(func(e controlplane.AuditEvent) bool {
+		return e.Received.After(began) && e.Verb != "watch" && strings.Contains(e.UserAgent, "cluster-api-addon-provider-5spot")
+	})
+	c.workloadRequests = map[string]int{}
+	for _, e := range requests {
+		c.workloadRequests[e.Verb+" "+e.Resource]++
+	}
+	return c, errors.Join(err, workloadErr)
 }
 
 func usageOfManagers(env *environment.Environment, manager *process.Process) (ours, theirs process.Usage, err error) {
@@ -109,9 +119,16 @@ func (c cost) plus(later cost) cost {
 	sum.theirs.CPU += c.theirs.CPU
 	sum.coreRequests += c.coreRequests
 	sum.hostStatusWrites += c.hostStatusWrites
-	sum.requests = maps.Clone(later.requests)
-	for verb, count := range c.requests {
-		sum.requests[verb] += count
+	sum.requests = addCounts(c.requests, later.requests)
+	sum.workloadRequests = addCounts(c.workloadRequests, later.workloadRequests)
+	return sum
+}
+
+func addCounts(a, b map[string]int) map[string]int {
+	sum := map[string]int{}
+	maps.Copy(sum, a)
+	for key, count := range b {
+		sum[key] += count
 	}
 	return sum
 }
@@ -126,14 +143,19 @@ func (c cost) describePeakMemory() string {
 
 // describeRequests returns the requests for each Machine: those of this provider by verb, and those of Cluster API.
 func (c cost) describeRequests(machines int) string {
+	return fmt.Sprintf("%s and %.1f", describeCounts(c.requests, machines), float64(c.coreRequests)/float64(machines))
+}
+
+// describeCounts returns the total for each Machine, and its parts.
+func describeCounts(counts map[string]int, machines int) string {
 	perMachine := func(count int) float64 { return float64(count) / float64(machines) }
 	var parts []string
 	total := 0
-	for _, verb := range slices.Sorted(maps.Keys(c.requests)) {
-		parts = append(parts, fmt.Sprintf("%s %.2f", verb, perMachine(c.requests[verb])))
-		total += c.requests[verb]
+	for _, verb := range slices.Sorted(maps.Keys(counts)) {
+		parts = append(parts, fmt.Sprintf("%s %.2f", verb, perMachine(counts[verb])))
+		total += counts[verb]
 	}
-	return fmt.Sprintf("%.1f (%s) and %.1f", perMachine(total), cmp.Or(strings.Join(parts, ", "), "none"), perMachine(c.coreRequests))
+	return fmt.Sprintf("%.1f (%s)", perMachine(total), cmp.Or(strings.Join(parts, ", "), "none"))
 }
 
 // windowRows describes the cost of opening and closing a window.
@@ -144,6 +166,7 @@ func windowRows(opening, closing cost, machines int, sample string) []row {
 		{"CPU time to close it: this provider and Cluster API", closing.describeCPU(), sample},
 		{"Peak memory: this provider and Cluster API", window.describePeakMemory(), sample},
 		{"Requests per Machine for a window: this provider and Cluster API", window.describeRequests(machines), sample},
+		{"Requests per Machine for a window: this provider to the workload cluster", describeCounts(window.workloadRequests, machines), sample},
 	}
 	if window.hostStatusWrites == 0 {
 		return rows

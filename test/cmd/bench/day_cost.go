@@ -98,7 +98,8 @@ func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error
 	}
 	opens := time.Now().Truncate(time.Minute).Add(12 * time.Hour)
 	closes := opens.Add(12*time.Hour - time.Minute)
-	if _, err := w.setUp(ctx, d.env, n, environment.Window(opens, closes)); err != nil {
+	workload, _, err := w.setUp(ctx, d.env, n, environment.Window(opens, closes))
+	if err != nil {
 		return nil, err
 	}
 
@@ -123,7 +124,7 @@ func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error
 			continue
 		}
 		saveProfiles := startProfiles(ctx, d.profiler.Address(), w.profileName(n, p.name))
-		*p.cost, err = measureCost(d.env, d.manager, p.do)
+		*p.cost, err = measureCost(d.env, workload, d.manager, p.do)
 		if err := errors.Join(err, saveProfiles()); err != nil {
 			return nil, err
 		}

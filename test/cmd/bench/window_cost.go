@@ -82,10 +82,11 @@ func createOnePool(ctx context.Context, env *environment.Environment, n int, hou
 	return errors.Join(env.Client.Create(ctx, environment.MachineDeployment("bench", sp.Name, "bench", 0)), env.Client.Create(ctx, sp))
 }
 
-// setUp creates a Cluster and the objects for n Machines, and returns their SharedSchedule. hours must be inactive now.
-func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) (*v1alpha1.SharedSchedule, error) {
-	if _, err := env.AddWorkload(ctx, "bench", controlplane.Options{}); err != nil {
-		return nil, err
+// setUp creates a Cluster and the objects for n Machines, and returns it with their SharedSchedule. hours must be inactive now.
+func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) (*environment.Workload, *v1alpha1.SharedSchedule, error) {
+	workload, err := env.AddWorkload(ctx, "bench", controlplane.Options{Audit: true})
+	if err != nil {
+		return nil, nil, err
 	}
 	shared := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "hours"}, Spec: hours}
 	host := infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{
@@ -94,12 +95,12 @@ func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n
 		HeartbeatInterval: &metav1.Duration{Duration: 24 * time.Hour},
 	}}
 	if err := errors.Join(env.Client.Create(ctx, shared), env.AddMachineTemplates(ctx, "bench", host)); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if err := w.create(ctx, env, n, v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: shared.Name}}); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	return shared, untilWritesStop(ctx, env)
+	return workload, shared, untilWritesStop(ctx, env)
 }
 
 // measureWindow opens and closes one window by editing the SharedSchedule.
@@ -109,12 +110,12 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, env.Stop()) }()
-	shared, err := w.setUp(ctx, env, n, environment.NeverOpen())
+	workload, shared, err := w.setUp(ctx, env, n, environment.NeverOpen())
 	if err != nil {
 		return nil, err
 	}
 	transition := func(hours v1alpha1.Schedule, machines int) (cost, error) {
-		return measureCost(env, manager, func() error {
+		return measureCost(env, workload, manager, func() error {
 			if err := environment.Edit(ctx, env.Client, shared, func(s *v1alpha1.SharedSchedule) { s.Spec = hours }); err != nil {
 				return err
 			}
