@@ -98,7 +98,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, nil
 	}
 
-	return r.reconcileNodes(ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KObj(cluster))), req, s, starting)
+	return r.reconcileNodes(ctx, req, s, starting)
 }
 
 func (r *Reconciler) retryIf(isNeeded bool) ctrl.Result {
