@@ -28,8 +28,10 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -73,8 +75,20 @@ func (c *requestCounter) otherWatches() map[string]int {
 	return maps.Clone(c.timeouts)
 }
 
+func setConditions(name string, conditions ...corev1.NodeCondition) {
+	GinkgoHelper()
+	node := expectations.Get(ctx, one.Client, expectations.NewNode(name))(Default)
+	before := client.MergeFrom(node.DeepCopy())
+	node.Status.Conditions = conditions
+	Expect(one.Client.Status().Patch(ctx, node, before)).To(Succeed())
+}
+
 // TestCachesOfAQuietClusterSendFewRequestsInADay counts the requests that these watches need.
 var _ = It("A quiet Cluster with a gate and Aether gets one short watch, 15 long ones, and no other request", func() {
+	// A Cluster with a starting Node is not quiet: the manager reads what that Node may need.
+	setConditions("a", corev1.NodeCondition{Type: corev1.NodeReady, Status: corev1.ConditionTrue})
+	DeferCleanup(func() { setConditions("a") })
+
 	quiet := register(one, "quiet")
 	requests := &requestCounter{timeouts: map[string]int{}}
 	quiet.proxy.OnRequest(requests.count)

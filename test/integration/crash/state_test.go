@@ -39,10 +39,10 @@ import (
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
-// get reads a ScheduledMachine again, and reports whether it exists.
-func get(sm *v1alpha1.ScheduledMachine) bool {
+// get reads an object again, and reports whether it exists.
+func get(o client.Object) bool {
 	GinkgoHelper()
-	err := env.Client.Get(ctx, client.ObjectKeyFromObject(sm), sm)
+	err := env.Client.Get(ctx, client.ObjectKeyFromObject(o), o)
 	Expect(client.IgnoreNotFound(err)).To(Succeed())
 	return err == nil
 }

@@ -59,6 +59,7 @@ var _ = It("The autoscaler's taints annotation follows nodeTaints without a roll
 	})
 	Eventually(annotations).Should(HaveKeyWithValue(key, "user:NoSchedule"))
 	editPool(name, withTaints("last:NoSchedule"))
+	Eventually(annotations).Should(HaveKeyWithValue(v1alpha1.InitialTaintsAnnotation, ContainSubstring("last")))
 	editPool(name, func(pool *clusterv1.MachineDeploymentTopology) { pool.Metadata.Annotations = nil })
 	Eventually(annotations).Should(HaveKeyWithValue(key, "last:NoSchedule"))
 
@@ -66,5 +67,5 @@ var _ = It("The autoscaler's taints annotation follows nodeTaints without a roll
 	editPool(name, withTaints())
 	Eventually(annotations).ShouldNot(HaveKey(HaveSuffix("taints")))
 	Expect(expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.FieldManager == v1alpha1.FieldManager },
-		"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(4), "add, edit, restore and remove; no other controller reverted a write")
+		"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(5), "add, edit, edit of the initial taints alone, restore and remove; no other controller reverted a write")
 })
