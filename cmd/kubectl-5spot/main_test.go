@@ -88,7 +88,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"stop -A", "specify a schedule, cluster/NAME, -l or --all"},
 		{"stop x --dry-run=yes", "use none, client or server"},
 		{"stop x --for 0s", "use a duration of at least 1s"},
-		{"stop x --until=", "specify an end time"},
+		{"stop x --until=", "--until is empty"},
 		{"start x", "specify an end time, such as --until 22:00 or --for 2h"},
 		{"start x --for 1h --until 22:00", "specify either --until or --for, not both"},
 		{"resume x y z", "skipped the remaining 2 of 3 objects"},

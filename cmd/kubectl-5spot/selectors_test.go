@@ -19,10 +19,7 @@ package main
 import (
 	"cmp"
 	"encoding/json"
-	"fmt"
 	"net/http"
-	"net/http/httptest"
-	"os"
 	"path"
 	"regexp"
 	"strings"
@@ -30,7 +27,6 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -115,14 +111,6 @@ func rowsIn(warnings, phrase string) sets.Set[string] {
 	return rows
 }
 
-// inScript returns a plugin whose standard input is not a terminal, as in a script.
-func inScript(t *testing.T) plugintest.Plugin {
-	in, err := os.Open(os.DevNull)
-	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	t.Cleanup(func() { _ = in.Close() })
-	return plugin.WithInput(in)
-}
-
 func TestCommandsChangeWhatStatusShowsOrNameTheDifference(t *testing.T) {
 	for _, row := range []struct {
 		// types holds the resource types that precede the selector. The commands status and book do not take them.
@@ -162,7 +150,7 @@ func TestCommandsChangeWhatStatusShowsOrNameTheDifference(t *testing.T) {
 				shown := sets.New(rowPattern.FindAllString(names, -1)...)
 				g.Expect(shown, err).NotTo(BeEmpty())
 
-				_, warnings, err := inScript(t).ExecuteLine(t, line)
+				_, warnings, err := plugin.ExecuteLine(t, line)
 				if len(changed) > 0 {
 					g.Expect(err).NotTo(HaveOccurred())
 				}
@@ -184,94 +172,44 @@ func TestPauseKeepsItsSelectionAndSuggestsTheLabelsOfClusters(t *testing.T) {
 	g.Expect(sets.List(changed)).To(ConsistOf("dev-host"))
 }
 
-func TestCommandsWarnBeforeTheyChangeClustersOtherThanTheNamedKubeconfigEntry(t *testing.T) {
-	const warning = "covers other Clusters: dev, test. For Cluster hub alone, specify cluster/hub. To select only the management cluster, use --context"
+func TestClusterFlagNamesAClusterEvenIfTheKubeconfigHasSuchAnEntry(t *testing.T) {
 	for _, command := range changingCommands {
-		line := command + " sp --all --cluster hub"
+		line := command + " sm,sp --all --cluster dev"
 		if strings.HasPrefix(command, "book") {
-			line = command + " --all --cluster hub"
+			line = command + " --all --cluster dev"
 		}
-		for name, row := range map[string]struct {
-			answer, flags  string
-			asks, proceeds bool
-		}{
-			"in a script":  {proceeds: true},
-			"after yes":    {answer: "yes\n", asks: true, proceeds: true},
-			"after no":     {answer: "no\n", asks: true},
-			"in a dry run": {answer: "no\n", flags: " --dry-run"},
-		} {
-			t.Run(command+" "+name, func(t *testing.T) {
-				g := NewWithT(t)
-				changed := logInToLabelledFleet(t, command)
-				plugintest.AddKubeconfigEntry(t, "hub", "")
-				user := inScript(t)
-				if row.answer != "" {
-					user = plugin.WithInput(strings.NewReader(row.answer))
-				}
-				out, err := user.Execute(t, strings.Fields(line+row.flags)...)
-				firstLine, _, _ := strings.Cut(out, "\n")
-				g.Expect(firstLine).To(ContainSubstring(warning))
-				g.Expect(strings.Contains(out, "Type yes")).To(Equal(row.asks))
-				g.Expect(changed.HasAll("dev-pool", "test-pool")).To(Equal(row.proceeds))
-				if row.asks && !row.proceeds {
-					g.Expect(err).To(MatchError(HavePrefix("nothing was changed")))
-					g.Expect(changed).To(BeEmpty())
-					return
-				}
-				g.Expect(err).NotTo(HaveOccurred())
+		t.Run(line, func(t *testing.T) {
+			changed := logInToLabelledFleet(t, command)
+			plugintest.AddKubeconfigEntry(t, "dev")
+
+			_, _, err := plugin.ExecuteLine(t, line)
+			NewWithT(t).Expect(sets.List(changed), err).To(ConsistOf("dev-host", "dev-pool"))
+		})
+	}
+}
+
+func TestCommandsFailIfTheySelectNothingToChange(t *testing.T) {
+	for _, command := range changingCommands {
+		for _, selector := range []string{" -l env=typo", " -l team=test"} { // The second matches only a ScheduledPool.
+			if strings.HasSuffix(command, "pause") && selector == " -l team=test" {
+				continue // A pause needs no type to select ScheduledPools.
+			}
+			t.Run(command+selector, func(t *testing.T) {
+				logInToLabelledFleet(t, command)
+				_, _, err := plugin.ExecuteLine(t, command+selector)
+				NewWithT(t).Expect(err).To(MatchError(ContainSubstring("is selected, so nothing was ")))
 			})
 		}
 	}
 }
 
-func TestCommandsAskOnlyIfTheKubeconfigEntryIsNamedAfterAClusterAndTheyChangeAnother(t *testing.T) {
-	for line, asks := range map[string]bool{
-		"pause --all --cluster a":           false,
-		"pause cluster/hub --cluster hub":   false,
-		"book hub --for 1h --cluster hub":   false,
-		"preview sp --all --cluster hub":    false,
-		"pause dev-pool --cluster hub":      true,
-		"book dev --for 1h --cluster hub":   true,
-		"pause --all -n team --cluster hub": true,
-	} {
-		t.Run(line, func(t *testing.T) {
-			logInToLabelledFleet(t, "")
-			plugintest.AddKubeconfigEntry(t, "hub", "")
-			_, messages, err := plugin.WithInput(strings.NewReader("yes\n")).ExecuteLine(t, line)
-			NewWithT(t).Expect(strings.Contains(messages, "Type yes"), err).To(Equal(asks))
-		})
-	}
-}
-
-func TestStopNamesTheRemedyIfTheKubeconfigEntryIsAWorkloadCluster(t *testing.T) {
-	g := NewWithT(t)
-	changed := logInToLabelledFleet(t, "stop")
-	workload := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
-		plugintest.Respond(w, apierrors.NewUnauthorized("unknown user"))
-	}))
-	defer workload.Close()
-	plugintest.AddKubeconfigEntry(t, "dev", workload.URL)
-	_, _, err := plugin.ExecuteLine(t, "stop sp --all --for 1h --cluster dev")
-	g.Expect(err).To(MatchError(ContainSubstring("selects the kubeconfig entry of that name, not a Cluster. For a Cluster, specify cluster/dev instead")))
-	g.Expect(changed).To(BeEmpty())
-}
-
-func TestUninstallRejectsTheNameOfACluster(t *testing.T) {
+func TestCommandsRejectAClusterFlagThatTheyCannotApply(t *testing.T) {
 	logInToLabelledFleet(t, "uninstall")
-	plugintest.AddKubeconfigEntry(t, "hub", "")
-	for _, name := range []string{"hub", "dev"} {
-		_, _, err := plugin.WithInput(strings.NewReader("")).ExecuteLine(t, "uninstall --yes --cluster "+name)
-		NewWithT(t).Expect(err).To(MatchError(HavePrefix("uninstall always covers all Clusters")), name)
+	plugintest.AddKubeconfigEntry(t, "hub")
+	for _, command := range []string{"uninstall --yes", "preview -f pool.yaml"} {
+		_, _, err := plugin.ExecuteLine(t, command+" --cluster hub")
+		NewWithT(t).Expect(err).To(MatchError(ContainSubstring("--cluster")), command)
 	}
-}
-
-func TestUninstallInAScriptOnlyWarnsAboutAKubeconfigEntry(t *testing.T) {
-	g := NewWithT(t)
-	logInToLabelledFleet(t, "uninstall")
-	plugintest.AddKubeconfigEntry(t, "hub", "")
-	_, warnings, err := inScript(t).ExecuteLine(t, "uninstall --dry-run --cluster hub")
-	g.Expect(warnings).To(ContainSubstring("Warning: uninstall always covers all Clusters"))
-	g.Expect(fmt.Sprint(err)).NotTo(ContainSubstring("always covers all Clusters"))
 }
 
 func TestNodesSelectsTheClusterOfTheFlag(t *testing.T) {
@@ -288,12 +226,11 @@ func TestNodesSelectsTheClusterOfTheFlag(t *testing.T) {
 		f.Objects = append(f.Objects, machine)
 	}
 	plugintest.LogInToFleet(t, f)
-	plugintest.AddKubeconfigEntry(t, "hub", "")
+	plugintest.AddKubeconfigEntry(t, "hub")
 	const line = "nodes -o jsonpath={.items[*].name} --cluster "
 
 	out, warnings, _ := plugin.ExecuteLine(t, line+"dev") // The Nodes cannot be read, but are listed.
 	g.Expect(out + warnings).To(Equal("dev-host"))
 	out, warnings, _ = plugin.ExecuteLine(t, line+"hub")
-	g.Expect(strings.Fields(out)).To(ConsistOf("dev-host", "hub-host"))
-	g.Expect(warnings).To(ContainSubstring("covers other Clusters: dev. "))
+	g.Expect(out + warnings).To(Equal("hub-host"))
 }

@@ -19,7 +19,6 @@ package plugintest
 
 import (
 	"bytes"
-	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -45,14 +44,13 @@ func LogIn(t *testing.T, server string) {
 	t.Setenv("KUBECONFIG", WriteFile(t, content))
 }
 
-// AddKubeconfigEntry adds a cluster to the kubeconfig of [LogIn]. If server is empty, the entry gets the address of the
-// management cluster.
-func AddKubeconfigEntry(t *testing.T, name, server string) {
+// AddKubeconfigEntry adds a cluster with the address of the management cluster to the kubeconfig of [LogIn].
+func AddKubeconfigEntry(t *testing.T, name string) {
 	t.Helper()
 	g := gomega.NewWithT(t)
 	kubeconfig, err := clientcmd.LoadFromFile(os.Getenv("KUBECONFIG"))
 	g.Expect(err).NotTo(gomega.HaveOccurred())
-	kubeconfig.Clusters[name] = &api.Cluster{Server: cmp.Or(server, kubeconfig.Clusters["a"].Server)}
+	kubeconfig.Clusters[name] = &api.Cluster{Server: kubeconfig.Clusters["a"].Server}
 	g.Expect(clientcmd.WriteToFile(*kubeconfig, os.Getenv("KUBECONFIG"))).To(gomega.Succeed())
 }
 

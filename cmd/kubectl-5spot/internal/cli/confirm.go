@@ -24,7 +24,6 @@ import (
 	"os"
 	"strings"
 
-	"github.com/spf13/cobra"
 	"golang.org/x/term"
 )
 
@@ -34,39 +33,12 @@ func CanAsk(in io.Reader) bool {
 	return !isFile || term.IsTerminal(int(file.Fd()))
 }
 
-// AnswersTo returns the input of a user who sees the prompt, or nil if the prompt goes to a file or a pipe. If in belongs
-// to a script, as with xargs, the user answers at the terminal of the prompt.
-func AnswersTo(prompt io.Writer, in io.Reader) io.Reader {
-	screen, isFile := prompt.(*os.File)
-	switch {
-	case isFile && !CanAsk(screen):
-		return nil
-	case CanAsk(in):
-		return in
-	case isFile:
-		return screen
-	}
-	return nil
-}
-
 // Confirm asks a question, and returns nil if the user answers yes.
 func Confirm(in io.Reader, prompt io.Writer, question string) error {
 	fmt.Fprintf(prompt, "%s Type yes to continue: ", question)
 	answer, _ := bufio.NewReader(in).ReadString('\n') // After an error, the answer is incomplete.
 	if !strings.EqualFold(strings.TrimSpace(answer), "yes") {
 		return errors.New("the answer was not yes")
-	}
-	return nil
-}
-
-// ConfirmChange asks a user at a terminal before a command changes anything. A script continues without the question.
-func ConfirmChange(cmd *cobra.Command, question string) error {
-	answers := AnswersTo(cmd.ErrOrStderr(), cmd.InOrStdin())
-	if answers == nil {
-		return nil
-	}
-	if err := Confirm(answers, cmd.ErrOrStderr(), question); err != nil {
-		return fmt.Errorf("nothing was changed, because %w", err)
 	}
 	return nil
 }

@@ -46,6 +46,7 @@ type Factory struct {
 func NewFactory(flags *pflag.FlagSet) Factory {
 	f := Factory{ConfigFlags: genericclioptions.NewConfigFlags(true), requestTimeout: new(defaultRequestTimeout)}
 	f.Timeout = f.requestTimeout
+	f.ClusterName = nil // --cluster names a Cluster, and not an entry of the kubeconfig as in kubectl.
 	f.AddFlags(flags)
 	// With a timeout, client-go would not fall back to the ServiceAccount of a Pod, such as that of a CI job.
 	f.Timeout = nil

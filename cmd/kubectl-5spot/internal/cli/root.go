@@ -36,7 +36,7 @@ func NewRoot(commands ...func(Factory) *cobra.Command) *cobra.Command {
 		Annotations:       map[string]string{cobra.CommandDisplayNameAnnotation: "kubectl 5spot"},
 		Version:           version.Get().Version,
 		CompletionOptions: cobra.CompletionOptions{DisableDefaultCmd: true},
-		PersistentPreRunE: confirmIgnoredSelections,
+		PersistentPreRunE: checkSingleValues,
 		// main prints the error, so cobra must not print it as well.
 		SilenceErrors: true,
 		SilenceUsage:  true,
@@ -52,11 +52,11 @@ func NewRoot(commands ...func(Factory) *cobra.Command) *cobra.Command {
 	for _, newSubcommand := range commands {
 		cmd := newSubcommand(f)
 		addVerbosityFlag(cmd) // On the root command, -v is short for --version.
-		recordSelections(cmd.Flags())
+		recordSingleValues(cmd.Flags())
 		root.AddCommand(cmd)
 	}
 
-	recordSelections(root.PersistentFlags())
+	recordSingleValues(root.PersistentFlags())
 	f.completeGlobalFlags(root)
 	return root
 }

@@ -38,10 +38,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
-// Flags are the flags with which a command selects objects: -l, --all and -A.
+// Flags are the flags with which a command selects objects: -l, --all, -A and --cluster.
 type Flags struct {
 	*genericclioptions.ResourceBuilderFlags
-	Kinds []schema.GroupVersionKind
+	Kinds   []schema.GroupVersionKind
+	cluster *string
 }
 
 // AddFlags adds the flags to a command that accepts the given kinds, and enables shell completion for its
@@ -52,8 +53,9 @@ func AddFlags(f cli.Factory, cmd *cobra.Command, kinds ...schema.GroupVersionKin
 	cmd.Flag("selector").Usage = "Label selector, such as team=a or 'tier in (batch,gpu)'"
 	cmd.Flag("all").Usage = "Select all objects in the namespace"
 	cmd.Flag("all-namespaces").Usage = "Select objects in all namespaces"
+	cluster := cmd.Flags().String("cluster", "", "Limit -l or --all to the Cluster API Cluster with this `name`")
 	cmd.ValidArgsFunction = completeObjects(f, kinds)
-	return Flags{flags, kinds}
+	return Flags{ResourceBuilderFlags: flags, Kinds: kinds, cluster: cluster}
 }
 
 // Selection is the set of objects that the arguments and flags of a command ask for. It has either Refs or a
@@ -66,8 +68,6 @@ type Selection struct {
 	AllNamespaces bool
 	// ReadOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
 	ReadOnly bool
-	// DryRun is true if the command only shows its changes, so that it needs no confirmation.
-	DryRun bool
 	// Starts is true for the start command, whose errors suggest a Booking.
 	Starts bool
 	// Pauses is true for pause and unpause, which act on the pool itself if it has no ScheduledPool.
@@ -92,6 +92,7 @@ func (f Flags) HasSelector() bool {
 // Parse combines the flags with the arguments. It does not contact the cluster.
 func (f Flags) Parse(args []string) (s Selection, err error) {
 	s.AllNamespaces = *f.AllNamespaces
+	s.Cluster = *f.cluster
 	switch {
 	case !f.HasSelector() && !s.AllNamespaces:
 		s.Refs, err = ParseRefs(args, f.Kinds...)
@@ -110,6 +111,20 @@ func (f Flags) Parse(args []string) (s Selection, err error) {
 		return s, fmt.Errorf("invalid label selector %q: %w", *f.LabelSelector, err)
 	}
 	return s, nil
+}
+
+// checkCluster returns an error if the selection cannot be limited to its Cluster.
+func (s Selection) checkCluster() error {
+	onlySchedules := s.Pauses || sets.New(kinds.ScheduledMachine, kinds.ScheduledPool).HasAll(s.Kinds...)
+	switch {
+	case s.Cluster == "":
+		return nil
+	case s.Selector == nil:
+		return fmt.Errorf("--cluster %s needs -l or --all: to select that Cluster, specify cluster/%[1]s instead", s.Cluster)
+	case !onlySchedules && !s.selectsClusters():
+		return fmt.Errorf("--cluster %s needs the type sm, sp or cluster: to select all schedules of that Cluster, specify cluster/%[1]s instead", s.Cluster)
+	}
+	return nil
 }
 
 // Empty reports whether the user specified no objects.
@@ -248,12 +263,6 @@ type Resolved struct {
 // those that `kubectl 5spot status` shows for the same flags. It completes s with the meaning that its names have in the cluster.
 func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) {
 	ctx := cmd.Context()
-	flag, err := ReadClusterFlag(ctx, f)
-	if err != nil {
-		return Resolved{}, err
-	}
-
-	s.Cluster = flag.Limit()
 	if err := s.checkCluster(); err != nil {
 		return Resolved{}, err
 	}
@@ -286,7 +295,7 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 	for _, warning := range warnings {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
 	}
-	return found, s.confirmOtherClusters(cmd, flag, snapshot, refs)
+	return found, nil
 }
 
 // ForEach calls visit for each object that [Resolve] finds, and returns all errors. It continues after an error, unless
@@ -300,7 +309,9 @@ func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Re
 	refs := found.Refs
 	_, scope := s.Scope(found.Namespace)
 	switch {
-	case len(refs) > 0 || found.leavesOutPools:
+	case len(refs) > 0 || (s.ReadOnly && found.leavesOutPools):
+	case !s.ReadOnly && (s.Cluster == "" || found.leavesOutPools):
+		return fmt.Errorf("no schedule%s is selected, so nothing was changed: list the schedules with `kubectl 5spot status -A -o wide`", scope)
 	case s.Cluster != "":
 		return fmt.Errorf("--cluster: no selected object%s belongs to Cluster %s: check the name with `kubectl 5spot status -A`", scope, s.Cluster)
 	default:

@@ -134,7 +134,6 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 
 	spec.Reason = o.reason
 	clusters.Books = true
-	clusters.DryRun = o.dryRun != cli.DryRunNone
 	now := time.Now().Truncate(time.Second) // Bookings store whole seconds.
 	return &bookRun{bookOptions: o, cmd: cmd, messages: o.output.Messages(cmd), clusters: clusters, spec: spec, now: now}, nil
 }

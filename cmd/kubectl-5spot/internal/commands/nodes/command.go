@@ -66,13 +66,10 @@ func NewCommand(f cli.Factory) *cobra.Command {
 
 	flags, output := selection.AddFlags(f, cmd, kinds.ScheduledMachine, kinds.Machine, kinds.Node, kinds.ScheduledPool, kinds.Cluster, kinds.MachineDeployment, kinds.MachinePool), cli.AddOutputFlag(cmd, "wide")
 	cmd.Flag("all").Hidden = true // It is the default.
+	cmd.Flag("cluster").Usage = "Show only the Cluster API Cluster with this `name`"
 	noHeaders := cmd.Flags().Bool("no-headers", false, "Omit the header of the table")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		s, err := flags.Parse(args)
-		if err != nil {
-			return err
-		}
-		clusterFlag, err := selection.ReadClusterFlag(cmd.Context(), f)
 		if err != nil {
 			return err
 		}
@@ -86,21 +83,17 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		cluster := clusterFlag.Limit()
-		if cluster != "" {
-			scope = " in Cluster " + cluster + scope
-			found = slices.DeleteFunc(found, func(node explain.Situation) bool { return node.Machine.Spec.ClusterName != cluster })
+		if s.Cluster != "" {
+			scope = " in Cluster " + s.Cluster + scope
+			found = slices.DeleteFunc(found, func(node explain.Situation) bool { return node.Machine.Spec.ClusterName != s.Cluster })
 		}
 		s.Refs = fallBackToScheduledPools(s.Refs, found)
 		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.MatchesNode(node) })
-		var clusters []string
 		for i := range found {
-			clusters = append(clusters, found[i].Machine.Spec.ClusterName)
 			if err := clustertaints.Add(cmd.Context(), management, &found[i]); err != nil {
 				return err
 			}
 		}
-		clusterFlag.WarnAboutOthers(cmd, clusters)
 		err = nodeReadErrors(found)
 		for _, ref := range s.Refs {
 			if !slices.ContainsFunc(found, selection.Selection{Refs: []selection.Ref{ref}}.MatchesNode) {

@@ -131,7 +131,6 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 		}
 		run.messages = run.output.Messages(cmd)
 		run.selection.Starts = cmd.Name() == "start"
-		run.selection.DryRun = run.dryRun != cli.DryRunNone
 		err = selection.ForEach(f, cmd, &run.selection, run.apply)
 		run.report()
 		if len(run.pending.Overrides) > 0 {

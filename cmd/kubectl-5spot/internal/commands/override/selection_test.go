@@ -38,7 +38,6 @@ func TestStartAndStopSelectTheSchedulesOfAClusterOrPool(t *testing.T) {
 		"mp/spot":                      {"gpu" + sp},
 		"cluster/ci":                   {"gpu" + sm, "office" + sp, "gpu" + sp},
 		"sp --all --cluster ci":        {"office" + sp, "gpu" + sp},
-		"sp --all --cluster a":         {"office" + sp, "gpu" + sp, "development" + sp}, // Here, --cluster names a kubeconfig entry, not a Cluster.
 		"md --all":                     {"office" + sp, "development" + sp},
 		"cluster/dev-1 md/dev-2-md":    {"development" + sp},
 		"cluster/dev-1 sp/development": {"development" + sp},
@@ -80,29 +79,29 @@ func TestOverrideCommandsChangeNothingIfAGroupCannotBeSelectedExactly(t *testing
 	}
 }
 
-func TestStopDoesNotWarnIfTheClusterFlagCoversOnlyThatCluster(t *testing.T) {
-	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
-	plugintest.AddKubeconfigEntry(t, "ci", "")
-	_, warnings, err := plugin.ExecuteLine(t, "stop sm --all --cluster ci --for 1h")
-	NewWithT(t).Expect(warnings, err).To(BeEmpty(), "all ScheduledMachines belong to that Cluster")
-}
-
 func TestStopNamesThePoolsThatItLeavesOut(t *testing.T) {
 	f := plugintest.ThreeClusters()
 	f.Deployment("ci", "by-variable", 1).Annotations = map[string]string{sizing.RecordAnnotation: "1"}
 	plugintest.LogInToFleet(t, f)
 	for args, want := range map[string]OmegaMatcher{
-		"--all":                 ContainSubstring("leaves out ScheduledPool office, ScheduledPool gpu, ScheduledPool development. "),
-		"--all --cluster dev-1": And(ContainSubstring("leaves out ScheduledPool development. "), Not(ContainSubstring("No resources"))),
-		"cluster/ci":            ContainSubstring("MachineDeployment by-variable is left out"),
-		"sm --all":              BeEmpty(),
-		"sm,sp --all":           ContainSubstring("without a ScheduledPool are left out: MachineDeployment by-variable. "),
+		"--all":       ContainSubstring("leaves out ScheduledPool office, ScheduledPool gpu, ScheduledPool development. "),
+		"cluster/ci":  ContainSubstring("MachineDeployment by-variable is left out"),
+		"sm --all":    BeEmpty(),
+		"sm,sp --all": ContainSubstring("without a ScheduledPool are left out: MachineDeployment by-variable. "),
 	} {
 		t.Run(args, func(t *testing.T) {
 			_, warnings, err := plugin.ExecuteLine(t, "stop --for 1h --dry-run "+args)
 			NewWithT(t).Expect(warnings, err).To(want)
 		})
 	}
+}
+
+func TestStopFailsAndNamesThePoolsIfItLeavesOutEverything(t *testing.T) {
+	g := NewWithT(t)
+	plugintest.LogInToFleet(t, plugintest.ThreeClusters())
+	_, warnings, err := plugin.ExecuteLine(t, "stop --for 1h --all --cluster dev-1")
+	g.Expect(warnings).To(ContainSubstring("leaves out ScheduledPool development. "))
+	g.Expect(err).To(MatchError(HavePrefix("no schedule in namespace default is selected")))
 }
 
 func TestStopNamesNoPoolsToAUserWhoMayNotListScheduledPools(t *testing.T) {

@@ -90,7 +90,6 @@ func withPauseFlags(f cli.Factory, cmd *cobra.Command, act func(*pauseRun) error
 		if err := cli.CheckDryRun(run.dryRun); err != nil {
 			return err
 		}
-		s.DryRun = run.dryRun != cli.DryRunNone
 		run.allNamespaces = s.AllNamespaces
 		run.objects, err = readPausable(f, cmd, s)
 		if len(run.objects) == 0 {

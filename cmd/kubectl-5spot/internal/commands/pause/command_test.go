@@ -120,7 +120,7 @@ func TestPauseChangesNothingForAWrongSelectionOrADryRun(t *testing.T) {
 	server := plugintest.LogInToFleet(t, plugintest.ThreeClusters())
 	for args, want := range map[string]string{
 		"-A":                  "specify a schedule",
-		"-l team=typo":        "no schedule is selected",
+		"-l team=typo":        "is selected, so nothing was changed",
 		"cluster/dev-1":       "ScheduledPool development also scales",
 		"md/system":           "no ScheduledMachine or ScheduledPool applies",
 		"--all --dry-run=yes": "invalid --dry-run value",

@@ -107,6 +107,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		switch {
 		case err != nil:
 			return suggestFilenameFlag(err, args)
+		case len(files) > 0 && s.Cluster != "":
+			return errors.New("--cluster cannot be combined with -f: remove one of the flags")
 		case len(files) > 0:
 			err = previewFiles(f, cmd, run, files, s)
 		case run.onlyUnscheduled:

@@ -65,8 +65,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 
 	flags, output := selection.AddFlags(f, cmd, statusKinds...), cli.AddOutputFlag(cmd, "html", "wide")
 	cmd.Flag("all").Hidden = true
-	// This flag hides kubectl's --cluster, which selects an entry of the kubeconfig.
-	cluster := cmd.Flags().String("cluster", "", "Show only the Cluster API Cluster with this `name`")
+	cmd.Flag("cluster").Usage = "Show only the Cluster API Cluster with this `name`"
 	exitCode := cmd.Flags().Bool("exit-code", false, "Exit with status 2 if there is a problem, if something could not be checked, or if nothing is selected")
 	price := cli.AddPriceFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -82,11 +81,11 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			return err
 		}
 		namespace, scope := s.Scope(namespace)
-		if *cluster != "" {
-			scope = " in Cluster " + *cluster + scope
+		if s.Cluster != "" {
+			scope = " in Cluster " + s.Cluster + scope
 		}
 		management = management.Snapshot(s.AllNamespaces)
-		options := overview.Options{Namespace: namespace, Cluster: *cluster, Selector: s.Selector, Now: time.Now().Truncate(time.Second)}
+		options := overview.Options{Namespace: namespace, Cluster: s.Cluster, Selector: s.Selector, Now: time.Now().Truncate(time.Second)}
 		s.Refs, err = withClusterRows(cmd.Context(), s, management, options, cmd.ErrOrStderr())
 		if err != nil {
 			return err

@@ -26,7 +26,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -72,13 +71,6 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err := cli.CheckDryRunAndTimeout(cli.DryRunNone, options.Timeout); err != nil {
 			return err
 		}
-		cluster, err := selection.ReadClusterFlag(cmd.Context(), f)
-		if err != nil {
-			return err
-		}
-		if err := checkClusterFlag(cmd, cluster); err != nil {
-			return err
-		}
 		cfg, err := f.ManagementConfig()
 		if err != nil {
 			return err
@@ -95,19 +87,6 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		return run.Run(cmd.Context())
 	}
 	return cmd
-}
-
-// checkClusterFlag rejects the name of a Cluster. A script that selects a kubeconfig entry of that name only gets a warning.
-func checkClusterFlag(cmd *cobra.Command, cluster selection.ClusterFlag) error {
-	const problem = "uninstall always covers all Clusters: remove --cluster, and select the management cluster with --context"
-	switch {
-	case cluster.Name == "":
-		return nil
-	case cluster.Limit() != "" || cli.CanAsk(cmd.InOrStdin()):
-		return errors.New(problem)
-	}
-	cmd.PrintErrln("Warning: " + problem)
-	return nil
 }
 
 // confirmUninstall returns nil if the user answers yes.
