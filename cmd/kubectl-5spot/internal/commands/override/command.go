@@ -47,7 +47,7 @@ func NewStartCommand(f cli.Factory) *cobra.Command {
 		Example: `  # Keep the Machine running until 22:00
   kubectl 5spot start office --until 22:00 --reason "release night"
 
-  # Run the Machine for the next two hours, and wait until it is Ready
+  # Run the Machine for the next two hours, and wait until its Node is usable
   kubectl 5spot start office --for 2h --wait
 
   # Show what starting the ScheduledMachines and ScheduledPools of a team would do
@@ -116,7 +116,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 	flags := selection.AddFlags(f, cmd, slices.Concat(kinds.Schedules, kinds.Groups)...)
 	run := &overrideRun{cmd: cmd, decide: decide, output: cli.AddOutputFlag(cmd, "name")}
 	cli.AddDryRunFlag(cmd, &run.dryRun)
-	shouldWait := cmd.Flags().Bool("wait", false, "Wait until the Machines are Ready or have been deleted")
+	shouldWait := cmd.Flags().Bool("wait", false, "Wait until the Nodes are usable, or the Machines have been deleted")
 	timeout := cmd.Flags().Duration("timeout", 30*time.Minute, "Time after which --wait fails")
 	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
 		run.selection, err = flags.Parse(args)

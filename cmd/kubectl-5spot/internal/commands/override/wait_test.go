@@ -84,6 +84,24 @@ func TestGoalIsReachedWhileASharedScheduleIsMissing(t *testing.T) {
 	g.Expect(started.reached(sm)).To(BeTrue())
 }
 
+func TestGoalOfAStartIsNotReachedWhileAGateKeepsPodsOffTheNode(t *testing.T) {
+	g, started := NewWithT(t), goal{on: true}
+	sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{
+		Outcome: &v1alpha1.Outcome{WantedNodes: 1, MissingNodes: &v1alpha1.Deviation{Count: 1}},
+		Verdict: v1alpha1.Verdict{Message: "The Node is gated"},
+		Conditions: []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue},
+			{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionTrue},
+			{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue},
+		},
+	}}
+	g.Expect(started.reached(sm)).To(BeFalse())
+	g.Expect(describeProgress(sm)).To(Equal("The Node is gated"))
+
+	sm.Status.Outcome.MissingNodes = nil
+	g.Expect(started.reached(sm)).To(BeTrue())
+}
+
 func TestGoalOfAPoolComparesSizesWhileASharedScheduleIsMissing(t *testing.T) {
 	g, stopped := NewWithT(t), goal{overridden: true, replicaLimit: 1}
 	sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Pools: new(int32(1)), DesiredReplicas: new(int32(3)), Conditions: []metav1.Condition{
