@@ -25,6 +25,7 @@ import (
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
@@ -38,13 +39,15 @@ const defaultRequestTimeout = "15s"
 // Factory creates clients from the standard kubectl flags, which all commands share.
 type Factory struct {
 	*genericclioptions.ConfigFlags
+	// Clock gives the present time, which a command reads once.
+	Clock clock.PassiveClock
 	// requestTimeout is the value of --request-timeout.
 	requestTimeout *string
 }
 
 // NewFactory registers the standard kubectl flags.
 func NewFactory(flags *pflag.FlagSet) Factory {
-	f := Factory{ConfigFlags: genericclioptions.NewConfigFlags(true), requestTimeout: new(defaultRequestTimeout)}
+	f := Factory{ConfigFlags: genericclioptions.NewConfigFlags(true), Clock: clock.RealClock{}, requestTimeout: new(defaultRequestTimeout)}
 	f.Timeout = f.requestTimeout
 	f.ClusterName = nil // --cluster names a Cluster, and not an entry of the kubeconfig as in kubectl.
 	f.AddFlags(flags)

@@ -95,7 +95,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	cli.AddDryRunFlag(cmd, &o.dryRun)
 
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		run, err := o.newRun(cmd, args)
+		run, err := o.newRun(cmd, args, f.Clock.Now())
 		if err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 }
 
 // newRun checks the arguments and flags. It does not contact the cluster.
-func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error) {
+func (o *bookOptions) newRun(cmd *cobra.Command, args []string, now time.Time) (*bookRun, error) {
 	o.runningMachines = o.runningMachines || o.onlyRunning
 	clusters, err := o.parseClusters(args)
 	if err != nil {
@@ -134,7 +134,7 @@ func (o *bookOptions) newRun(cmd *cobra.Command, args []string) (*bookRun, error
 
 	spec.Reason = o.reason
 	clusters.Books = true
-	now := time.Now().Truncate(time.Second) // Bookings store whole seconds.
+	now = now.Truncate(time.Second) // Bookings store whole seconds.
 	return &bookRun{bookOptions: o, cmd: cmd, messages: o.output.Messages(cmd), clusters: clusters, spec: spec, now: now}, nil
 }
 

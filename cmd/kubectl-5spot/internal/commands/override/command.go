@@ -129,6 +129,7 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 		if err := cli.CheckDryRunAndTimeout(run.dryRun, *timeout); err != nil {
 			return err
 		}
+		run.now = f.Clock.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 		run.messages = run.output.Messages(cmd)
 		run.selection.Starts = cmd.Name() == "start"
 		err = selection.ForEach(f, cmd, &run.selection, run.apply)

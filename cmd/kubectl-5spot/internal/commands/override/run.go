@@ -47,6 +47,8 @@ type overrideRun struct {
 	output    *cli.OutputFlag
 	messages  io.Writer
 	dryRun    string
+	// now is the present for all objects. Otherwise, --until 09:14 would mean tomorrow for those whose turn comes later.
+	now time.Time
 
 	// overrides collects the objects for -o, and goals collects the states that --wait waits for.
 	overrides []*v1alpha1.ScheduleOverride
@@ -62,7 +64,6 @@ type overrideRun struct {
 type appliedChange struct {
 	target overrideTarget
 	change overrideChange
-	at     time.Time
 }
 
 // apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
@@ -118,27 +119,26 @@ func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (
 
 	target.bySelector = !r.selection.Names(ref)
 	target.isBeingStopped = r.cmd.Name() == "stop"
-	now := time.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 	if r.before == nil {
 		r.before = new(management.Snapshot(r.selection.AllNamespaces))
 		r.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
 	}
 
-	target.readPools(r.cmd.Context(), *r.before, r.pending, now)
-	target.readBookings(r.cmd.Context(), *r.before, now)
-	change, err := r.decide(target, now)
+	target.readPools(r.cmd.Context(), *r.before, r.pending, r.now)
+	target.readBookings(r.cmd.Context(), *r.before, r.now)
+	change, err := r.decide(target, r.now)
 	if err != nil {
 		return appliedChange{}, fmt.Errorf("%s: %w", r.label(target.Ref), err)
 	}
-	return appliedChange{target, change, now}, nil
+	return appliedChange{target, change}, nil
 }
 
 // report prints the result of each unreported change, given all changes so far, and collects the goals.
 func (r *overrideRun) report() {
 	suffix := cli.DryRunSuffixes[r.dryRun]
 	for _, a := range r.unreported {
-		a.target.readPools(r.cmd.Context(), *r.before, r.pending, a.at)
-		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, a.at)
+		a.target.readPools(r.cmd.Context(), *r.before, r.pending, r.now)
+		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, r.now)
 		r.goals = append(r.goals, effects.goals...)
 		fmt.Fprintf(r.messages, "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
 		for _, line := range slices.Concat(effects.details, a.change.details) {

@@ -17,12 +17,16 @@ limitations under the License.
 package override
 
 import (
+	"net/http"
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	clocktesting "k8s.io/utils/clock/testing"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
@@ -32,6 +36,15 @@ import (
 )
 
 var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewStartCommand, NewStopCommand, NewResumeCommand) })
+
+func pluginWithClock(now clock.PassiveClock) plugintest.Plugin {
+	return func() *cobra.Command {
+		return cli.NewRoot(func(f cli.Factory) *cobra.Command {
+			f.Clock = now
+			return NewStopCommand(f)
+		})
+	}
+}
 
 func TestOverrideCommandsDecideAgainIfAnotherUserWritesFirst(t *testing.T) {
 	for _, hasOverride := range []bool{false, true} {
@@ -67,4 +80,21 @@ func TestStartTakesOverTheOverrideOfADeletedScheduledMachine(t *testing.T) {
 	plugintest.LogInToFleet(t, f)
 	out, _, err := plugin.ExecuteLine(t, "start desk --for 2h -o jsonpath={..ownerReferences[*].uid}")
 	NewWithT(t).Expect(out, err).To(Equal("new"))
+}
+
+func TestStopGivesAllObjectsTheSameEndIfThatTimePassesMeanwhile(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Date(2027, time.January, 5, 9, 13, 41, 0, time.UTC)}
+	f.Cluster("dev")
+	for _, name := range []string{"a", "b", "c"} {
+		f.Machine("dev", name, environment.AlwaysOpen(), true)
+	}
+
+	now := clocktesting.NewFakeClock(f.Now)
+	plugintest.LogInToFleet(t, f).BeforeWrite = func(http.ResponseWriter, *http.Request) bool {
+		now.Step(time.Minute)
+		return true
+	}
+
+	out, _, err := pluginWithClock(now).ExecuteLine(t, "stop --all --until 09:14 -o jsonpath={.items[*].spec.until}")
+	NewWithT(t).Expect(strings.Fields(out), err).To(And(HaveLen(3), HaveEach("2027-01-05T09:14:00Z")))
 }

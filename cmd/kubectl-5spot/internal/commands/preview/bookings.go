@@ -63,7 +63,7 @@ func (r *previewRun) fileBookings(namespace string, matches func(v1alpha1.Bookin
 // readBookings returns the Bookings of a schedule, as if those from files had been applied. If they cannot be read, it
 // notes that in the result and returns the fallback.
 func (r *previewRun) readBookings(ctx context.Context, result *preview.Preview, o client.Object, fallback []*v1alpha1.Booking) []*v1alpha1.Booking {
-	all, err := r.management.BookingsOf(ctx, o, time.Now())
+	all, err := r.management.BookingsOf(ctx, o, r.started)
 	if err != nil {
 		result.SeeBookings(nil, err)
 		return fallback

@@ -54,7 +54,7 @@ import (
 // NewCommand returns the preview command.
 func NewCommand(f cli.Factory) *cobra.Command {
 	var files []string
-	run := &previewRun{started: time.Now()}
+	run := &previewRun{started: f.Clock.Now()}
 	cmd := &cobra.Command{
 		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
 		Short: "Show the calendar, sizes and savings of a schedule, even before you apply it",
@@ -242,7 +242,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 type previewRun struct {
 	at    string
 	weeks int
-	// started is the present for all ScheduledMachines, so that their previews can be equal.
+	// started is the present for all objects, so that their previews can be equal.
 	started time.Time
 	// files is nil unless the previewed objects are manifests.
 	files *manifest.Set
@@ -350,14 +350,14 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		}
 	}
 
-	result, err := preview.Pool(objects, readErr, time.Now(), r.at, r.weeks)
+	result, err := preview.Pool(objects, readErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
 
 	var changes []preview.PoolChange
 	readErr = r.read(func() (err error) {
-		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, time.Now())
+		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, r.started)
 		return err
 	})
 	changes = r.withoutScheduledPools(sp.Namespace, changes)

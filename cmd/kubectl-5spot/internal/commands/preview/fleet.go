@@ -22,7 +22,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -145,7 +144,7 @@ func (r *previewRun) readUnscheduled(ctx context.Context, namespace string) erro
 		return r.clusterErr
 	}
 
-	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Now: time.Now()})
+	report, err := r.management.Overview(ctx, overview.Options{Namespace: namespace, Now: r.started})
 	if err != nil {
 		return err
 	}

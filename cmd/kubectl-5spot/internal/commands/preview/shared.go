@@ -52,7 +52,7 @@ func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedS
 		objects, err = r.management.SharedInputs(ctx, key, r.shared)
 		return err
 	})
-	result, err := preview.Shared(objects, readErr, time.Now(), r.at, r.weeks)
+	result, err := preview.Shared(objects, readErr, r.started, r.at, r.weeks)
 	if err != nil || r.files == nil {
 		return result, err
 	}
