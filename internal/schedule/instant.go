@@ -28,12 +28,52 @@ import (
 // instantPattern splits a local time in lower case into a day and a time of day. Each of them is optional.
 var instantPattern = regexp.MustCompile(`^(\d{4}-\d\d-\d\d|[a-z]+)?(?:(?:^|[t ])(\d\d?:\d\d(?::\d\d)?))?$`)
 
-// Instant parses a time that a user typed. It accepts RFC 3339, or a day, a time of day or both in the time zone of
+// OffsetLayout is the short form of a time that needs no time zone.
+const OffsetLayout = "2006-01-02T15:04Z07:00"
+
+// ParseWithOffset parses a time in the format of RFC 3339, whose seconds are optional. A space can replace the T.
+func ParseWithOffset(text string) (time.Time, bool) {
+	text = strings.Replace(strings.ToUpper(text), " ", "T", 1)
+	for _, layout := range []string{time.RFC3339, OffsetLayout} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t, true
+		}
+	}
+	return time.Time{}, false
+}
+
+// ZoneOrigin describes where the time zone of a plan comes from.
+type ZoneOrigin int
+
+const (
+	// ZoneUnknown means that the zone is invalid, or belongs to a SharedSchedule that is missing. The plan uses UTC.
+	ZoneUnknown ZoneOrigin = iota
+	// ZoneByDefault means that an on-demand schedule is in UTC, which its author need not have chosen.
+	ZoneByDefault
+	// ZoneChosen means that the schedule names a zone, or has hours in UTC.
+	ZoneChosen
+)
+
+// ZoneOrigin returns where the result of [Plan.Zone] comes from.
+func (p *Plan) ZoneOrigin() ZoneOrigin { return p.zoneOrigin }
+
+func (s compiledSchedule) zoneOrigin() ZoneOrigin {
+	switch {
+	case s.zone == nil:
+		return ZoneUnknown
+	case s.zone == time.UTC && s.rules.onDemand:
+		return ZoneByDefault
+	default:
+		return ZoneChosen
+	}
+}
+
+// Instant parses a time that a user typed. It accepts a time with an offset, or a day, a time of day or both in the time zone of
 // the schedule. A day is a date, today, tomorrow or a weekday, and means 00:00 unless a time follows. A weekday, or a
 // time of day alone, means its next occurrence after now. A time that DST skips resolves to the end of the skipped
 // period, and a time that DST repeats resolves to its first occurrence.
 func (p *Plan) Instant(text string, now time.Time) (time.Time, error) {
-	if t, err := time.Parse(time.RFC3339, text); err == nil {
+	if t, ok := ParseWithOffset(text); ok {
 		return t.In(p.zone), nil
 	}
 	if parts := instantPattern.FindStringSubmatch(strings.ToLower(text)); parts != nil && text != "" {
@@ -43,7 +83,7 @@ func (p *Plan) Instant(text string, now time.Time) (time.Time, error) {
 			}
 		}
 	}
-	return time.Time{}, fmt.Errorf("%q is not a valid time: use a format such as 22:00, tomorrow, 'monday 08:00', 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00:00+01:00", text)
+	return time.Time{}, fmt.Errorf("%q is not a valid time: use a format such as 22:00, tomorrow, 'monday 08:00', 2026-12-24, 2026-12-24T18:00 or 2026-12-24T18:00+01:00", text)
 }
 
 // parseTypedTime returns the time since midnight for HH:MM or HH:MM:SS. 24:00 is the end of the day.

@@ -77,10 +77,11 @@ type Plan struct {
 	// reclaim is the object's own override if its state is Reclaimed. It also applies while the plan is halted.
 	reclaim *v1alpha1.ScheduleOverride
 	// overrides are sorted by precedence, highest first.
-	overrides []override
-	zone      *time.Location
-	timeline  timeline
-	rules     rules
+	overrides  []override
+	zone       *time.Location
+	zoneOrigin ZoneOrigin
+	timeline   timeline
+	rules      rules
 	// early is how many seconds before each window the schedule becomes active.
 	early int64
 	// booked holds the windows that Bookings add.
@@ -99,7 +100,7 @@ type Plan struct {
 // can still have windows: [TrackWindows] only reports them, and [CloseWindows] also stops a Machine outside them.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
-	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC)}
+	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC), zoneOrigin: resolved.zoneOrigin()}
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override
 	}

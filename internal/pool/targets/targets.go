@@ -47,8 +47,8 @@ type Target struct {
 	// Suspension explains why the target does not follow its booked schedules at any time. It is usually nil.
 	Suspension *sizing.Obstacle
 
-	// plans holds the booked schedules.
-	plans []*schedule.Plan
+	// plans holds the booked schedules, and invalidPlans those that would be booked if they were valid.
+	plans, invalidPlans []*schedule.Plan
 }
 
 // String names the target for messages.
@@ -61,6 +61,9 @@ func (t *Target) String() string {
 
 // Plans returns the booked schedules that can be evaluated.
 func (t *Target) Plans() []*schedule.Plan { return t.plans }
+
+// SelectedPlans returns the schedules that the Booking names, including those that are invalid.
+func (t *Target) SelectedPlans() []*schedule.Plan { return slices.Concat(t.plans, t.invalidPlans) }
 
 // ObstacleAt returns what outranks a Booking at a time within its period, or nil.
 func (t *Target) ObstacleAt(at time.Time) *sizing.Obstacle {
@@ -201,6 +204,12 @@ func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision sizing.Decisio
 	for _, s := range decision.Target.Sources {
 		if s.IsBookedBy(spec) {
 			target.plans = append(target.plans, s.Plan())
+		}
+	}
+
+	for _, s := range decision.Schedules() {
+		if s.IsBookedBy(spec) && s.Problem != "" && s.Plan() != nil {
+			target.invalidPlans = append(target.invalidPlans, s.Plan())
 		}
 	}
 

@@ -305,7 +305,11 @@ func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Re
 	if err != nil {
 		return err
 	}
+	return found.ForEach(cmd, s, visit)
+}
 
+// ForEach is like the function [ForEach], for objects that have already been found.
+func (found Resolved) ForEach(cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
 	refs := found.Refs
 	_, scope := s.Scope(found.Namespace)
 	switch {

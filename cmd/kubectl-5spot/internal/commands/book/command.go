@@ -52,8 +52,9 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Long: "Keep the scheduled pools of a Cluster running for a period of at most 31 days, by creating a Booking.\n" +
 			"Bookings only add hours: if several users book a Cluster, it runs until the last Booking ends. Other Clusters\n" +
 			"with the same schedule are not affected.\n\n" +
-			"Times are in the time zone of the booked schedule, or in UTC if you may not read it. A day without a time means\n" +
-			"00:00, so --until sunday excludes Sunday, and --until 'sunday 24:00' includes it.\n\n" +
+			"Times are in the time zone of the booked schedules. If their zones differ or cannot be read, add an offset, as in\n" +
+			"2027-01-09T08:00+01:00. A day without a time means 00:00, so --until sunday excludes Sunday, and\n" +
+			"--until 'sunday 24:00' includes it.\n\n" +
 			"To stay longer, repeat the command with the same --name. That never moves or shortens a running Booking.\n" +
 			"To cancel, run `kubectl delete booking NAME`. To shorten or move a running Booking, create another one first.\n\n" +
 			"-l and --all select Clusters. Each gets its own Booking, and the output has the command that deletes them all.\n" +

@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
@@ -41,6 +42,8 @@ func TestBookingPeriodResolvesTimesOrNamesTheWrongFlag(t *testing.T) {
 	g := NewWithT(t)
 	plan, errs := schedule.NewPlan(schedule.Inputs{Own: v1alpha1.Schedule{OnDemand: true, Timezone: "Europe/Berlin"}}, nil)
 	g.Expect(errs).To(BeEmpty())
+	zones := &scheduled.Zones{}
+	zones.Add("the pool", plan)
 	tuesday := time.Date(2027, time.January, 5, 12, 0, 0, 0, plan.Zone())
 
 	for period, want := range map[bookingPeriod]string{
@@ -50,7 +53,7 @@ func TestBookingPeriodResolvesTimesOrNamesTheWrongFlag(t *testing.T) {
 		{from: "saturday", duration: 31 * 24 * time.Hour}: "until Tue 2027-02-09 00:00",
 		{from: "tomorrow 09:00", until: "Tomorrow 17:00"}: "from Wed 2027-01-06 09:00 CET until Wed 2027-01-06 17:00",
 	} {
-		from, until, err := period.resolve(plan, tuesday)
+		from, until, err := period.resolve(zones, tuesday)
 		g.Expect(err).NotTo(HaveOccurred())
 		b := &v1alpha1.Booking{Spec: v1alpha1.BookingSpec{From: metav1.NewTime(from), Until: metav1.NewTime(until)}}
 		g.Expect(describeBookedPeriod(b, plan, tuesday)).To(ContainSubstring(want))
@@ -62,7 +65,7 @@ func TestBookingPeriodResolvesTimesOrNamesTheWrongFlag(t *testing.T) {
 		{from: "saturday", until: "tomorrow"}: `^--until: .* must be later than --from`,
 		{duration: 32 * 24 * time.Hour}:       `^--for: a Booking lasts at most 31 days`,
 	} {
-		_, _, err := period.resolve(plan, tuesday)
+		_, _, err := period.resolve(zones, tuesday)
 		g.Expect(err).To(MatchError(MatchRegexp(want)))
 	}
 }

@@ -49,7 +49,7 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 	start := bookings.StartAfter(b, now)
 	from := start.Add(-min(inputs.MaxTimeout, start.Sub(now)))
 	to := b.Spec.Until.Add(2 * inputs.MaxTimeout)
-	zone := scheduled.PlanForTimes(after).Zone()
+	zone := scheduled.ZoneOfTargets(after)
 
 	for i, t := range after.Targets {
 		obstacle := t.ObstacleAt(start)

@@ -65,6 +65,10 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 		return err
 	}
 
+	if err := r.checkTypedTimes(ctx); err != nil {
+		return err
+	}
+
 	var errs []error
 	unanswered := 0
 	mayHaveStored := false
@@ -92,37 +96,50 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 	return fmt.Errorf("could not book %d of %d Clusters:\n%w", len(errs), len(clusters), errors.Join(errs...))
 }
 
+// checkTypedTimes reads the time zones of the whole group, and returns an error unless --from and --until mean the same
+// for all of its Bookings.
+func (r *bookRun) checkTypedTimes(ctx context.Context) error {
+	if !r.period.hasTypedTime() {
+		return nil
+	}
+
+	for _, cluster := range r.Refs {
+		requests, _, err := r.requestsFor(ctx, cluster.Key()) // Booking the Cluster reports the warnings and other errors.
+		if cli.IsUnreachable(err) {
+			return err
+		}
+		for _, b := range requests {
+			found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+			if cli.IsUnreachable(err) {
+				return err
+			}
+			r.zones.AddTargets(found, err)
+		}
+	}
+
+	for _, flag := range []struct{ name, text string }{{"--from", r.period.from}, {"--until", r.period.until}} {
+		if flag.text == "" {
+			continue
+		}
+		if _, err := r.zones.Instant(flag.text, r.now); err != nil {
+			return fmt.Errorf("%s: %w", flag.name, err)
+		}
+	}
+	return nil
+}
+
 // bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines and peaks.
 func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
-	allPools := r.newBooking(cluster)
 	if !r.runningMachines {
-		return r.book(ctx, allPools)
+		return r.book(ctx, r.newBooking(cluster))
 	}
 
-	machines, machinesErr := r.newMachineBookings(ctx, cluster)
-	schedules, schedulesErr := r.newScheduleBookings(ctx, cluster)
-	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: the peaks of Cluster %s are not booked: %s\n", cluster.Name, printable.Text(schedulesErr.Error()))
-		schedulesErr = nil
+	requests, warnings, err := r.requestsFor(ctx, cluster)
+	for _, warning := range warnings {
+		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
 	}
 
-	leaving := r.leavingMachines(ctx, cluster)
-	if len(leaving) > 0 {
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: these Machines of Cluster %s are already being drained or deleted, so a Booking cannot keep them: %s\n",
-			cluster.Name, status.JoinTruncated(leaving))
-	}
-
-	requests := slices.Concat(machines, schedules)
-	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
-	if needsAllPools {
-		requests = slices.Insert(requests, 0, allPools)
-	}
-
-	errs := []error{machinesErr, cmp.Or(schedulesErr, poolsErr)}
-	if len(requests) == 0 && errors.Join(errs...) == nil {
-		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: no schedule of Cluster %s is running, so nothing was booked. To wake its pools, omit --only-running\n", cluster.Name)
-	}
-
+	errs := []error{err}
 	for _, b := range requests {
 		err := r.book(ctx, b)
 		if err != nil {
@@ -133,6 +150,39 @@ func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) err
 		}
 	}
 	return errors.Join(errs...)
+}
+
+// requestsFor returns the Bookings of a Cluster without their times. After an error, some may be missing.
+func (r *bookRun) requestsFor(ctx context.Context, cluster client.ObjectKey) (requests []*v1alpha1.Booking, warnings []string, err error) {
+	allPools := r.newBooking(cluster)
+	if !r.runningMachines {
+		return []*v1alpha1.Booking{allPools}, nil, nil
+	}
+
+	machines, machinesErr := r.newMachineBookings(ctx, cluster)
+	schedules, warnings, schedulesErr := r.newScheduleBookings(ctx, cluster)
+	if apierrors.IsForbidden(schedulesErr) && !r.onlyRunning { // Booking a Cluster does not require permission to read its pools.
+		warnings = append(warnings, fmt.Sprintf("the peaks of Cluster %s are not booked: %v", cluster.Name, schedulesErr))
+		schedulesErr = nil
+	}
+
+	leaving := r.leavingMachines(ctx, cluster)
+	if len(leaving) > 0 {
+		warnings = append(warnings, fmt.Sprintf("these Machines of Cluster %s are already being drained or deleted, so a Booking cannot keep them: %s",
+			cluster.Name, status.JoinTruncated(leaving)))
+	}
+
+	requests = slices.Concat(machines, schedules)
+	needsAllPools, poolsErr := r.needsBookingOfAllPools(ctx, allPools, len(requests) > 0)
+	if needsAllPools {
+		requests = slices.Insert(requests, 0, allPools)
+	}
+
+	err = errors.Join(machinesErr, cmp.Or(schedulesErr, poolsErr))
+	if len(requests) == 0 && err == nil {
+		warnings = append(warnings, fmt.Sprintf("no schedule of Cluster %s is running, so nothing was booked. To wake its pools, omit --only-running", cluster.Name))
+	}
+	return requests, warnings, err
 }
 
 // leavingMachines names the Machines of a Cluster's ScheduledMachines and scheduled pools whose removal cannot be
@@ -238,13 +288,12 @@ func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectK
 
 // newScheduleBookings returns a Booking without times for each running peak of a Cluster or, with --only-running, for each
 // running ScheduledPool.
-func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
+func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.ObjectKey) (requests []*v1alpha1.Booking, warnings []string, err error) {
 	schedules, err := r.snapshot.List(ctx, kinds.ScheduledPool, cluster.Namespace, labels.Everything())
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	var requests []*v1alpha1.Booking
 	for _, o := range schedules {
 		sp := o.(*v1alpha1.ScheduledPool)
 		isPeak := sp.Spec.Outside == v1alpha1.PoolSize{}
@@ -257,17 +306,17 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 		b.Spec.ScheduledPool = sp.Name
 		found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
 		if err != nil {
-			return requests, err
+			return requests, warnings, err
 		}
 		if found.ShrinksInWindow {
-			fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+describeUnbookable(sp))
+			warnings = append(warnings, describeUnbookable(sp))
 		}
 		isRunning := func(t *targets.Target) bool { return runsBy(t, sp.Name) || r.isInEffect(ctx, b) }
 		if slices.ContainsFunc(found.Targets, isRunning) {
 			requests = append(requests, b)
 		}
 	}
-	return requests, nil
+	return requests, warnings, nil
 }
 
 // describeUnbookable returns the warning about a ScheduledPool that is smaller inside its windows.

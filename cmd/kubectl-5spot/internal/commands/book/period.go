@@ -24,6 +24,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -48,10 +49,13 @@ func (p bookingPeriod) check() error {
 	}
 }
 
-// resolve parses the period in the time zone of a plan. from is zero if the user specified no start.
-func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until time.Time, err error) {
+// hasTypedTime reports whether the period depends on a time zone.
+func (p bookingPeriod) hasTypedTime() bool { return p.from != "" || p.until != "" }
+
+// resolve parses the period in the time zone of the booked schedules. from is zero if the user specified no start.
+func (p bookingPeriod) resolve(zones *scheduled.Zones, now time.Time) (from, until time.Time, err error) {
 	if p.from != "" {
-		from, err = plan.Instant(p.from, now)
+		from, err = zones.Instant(p.from, now)
 		if err != nil {
 			return from, until, fmt.Errorf("--from: %w", err)
 		}
@@ -62,9 +66,10 @@ func (p bookingPeriod) resolve(plan *schedule.Plan, now time.Time) (from, until 
 	until = start.Add(p.duration)
 	if p.until != "" {
 		flag = "--until"
-		until, err = plan.Instant(p.until, p.untilCountsFrom(start, now))
+		until, err = zones.Instant(p.until, p.untilCountsFrom(start, now))
 	}
 
+	plan := zones.Plan()
 	switch {
 	case err != nil:
 		err = fmt.Errorf("%s: %w", flag, err)

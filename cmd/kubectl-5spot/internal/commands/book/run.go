@@ -55,6 +55,8 @@ type bookRun struct {
 	selection.Resolved
 	// snapshot reads the objects as they were before the run.
 	snapshot live.Reader
+	// zones holds the time zones of all booked schedules, if the user has typed a time.
+	zones scheduled.Zones
 	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
 	group string
 
@@ -153,13 +155,19 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 		return bookingRequest{}, r.explainMismatch(ctx, expected, before)
 	}
 
-	plan := scheduled.PlanForTimes(before)
+	zones := &scheduled.Zones{}
+	if r.period.hasTypedTime() {
+		zones = &r.zones
+	}
+	zones.AddTargets(before, unreadable)
+
+	plan := zones.Plan()
 	period := r.period
 	if existing != nil && existing.Spec.Until.After(r.now) {
 		period.extended = existing
 	}
 
-	from, until, err := period.resolve(plan, r.now)
+	from, until, err := period.resolve(zones, r.now)
 	if err != nil {
 		return bookingRequest{}, err
 	}

@@ -103,8 +103,8 @@ func (r *explainRun) zoneOf(ctx context.Context, management live.Reader, ref sel
 	if !isBooking {
 		return management.ZoneOf(ctx, o)
 	}
-	found, _ := management.Snapshot(false).TargetsWith(ctx, booking, time.Now()) // As in book, UTC applies after an error.
-	return scheduled.PlanForTimes(found).Zone()
+	found, _ := management.Snapshot(false).TargetsWith(ctx, booking, time.Now()) // UTC applies after an error.
+	return scheduled.ZoneOfTargets(found)
 }
 
 // poolOfMachine returns the reference to the MachineDeployment or MachinePool of a Machine.

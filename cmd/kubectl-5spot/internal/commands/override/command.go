@@ -79,7 +79,7 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 
 // NewResumeCommand returns the resume command.
 func NewResumeCommand(f cli.Factory) *cobra.Command {
-	return overrideCommand(f, decideResume, &cobra.Command{
+	return overrideCommand(f, &overrideOptions{}, decideResume, &cobra.Command{
 		Use:   "resume (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Remove the override created by start, stop or a reclaim, and return to the schedule",
 		Long: "Remove the override created by start, stop or a reclaim, and return to the schedule. A reclaimed ScheduledMachine\n" +
@@ -91,28 +91,29 @@ func NewResumeCommand(f cli.Factory) *cobra.Command {
 // timedOverrideCommand completes the start or stop command.
 func timedOverrideCommand(f cli.Factory, state v1alpha1.OverrideState, cmd *cobra.Command) *cobra.Command {
 	o := &overrideOptions{state: state}
-	cmd.Flags().StringVar(&o.until, "until", "", "End of the override in the schedule's time zone, such as 22:00, monday, 'tomorrow 08:00' or 2026-12-24T18:00. "+
+	cmd.Flags().StringVar(&o.until, "until", "", "End of the override in the time zone of the schedules, such as 22:00, monday, 'tomorrow 08:00' or 2026-12-24T18:00. "+
+		"If their zones differ, add an offset, as in 2026-12-24T18:00+01:00. "+
 		"A day without a time means 00:00, so the override excludes that day; 2026-12-24T24:00 includes it")
 	cmd.Flags().Func("for", "Length of the override as a `duration`, such as 2h, 1h30m or 2d", func(text string) (err error) {
 		o.duration, err = cli.ParseDuration(text)
 		return err
 	})
 	cmd.Flags().StringVar(&o.reason, "reason", "", "Reason to record in the ScheduleOverride")
-	cmd.PreRunE = func(cmd *cobra.Command, _ []string) error {
+	cmd.PreRunE = func(*cobra.Command, []string) error {
 		switch {
 		case o.until != "" && o.duration != 0:
 			return errors.New("specify either --until or --for, not both")
-		case !o.hasEnd() && (state == v1alpha1.OverrideStarted || cmd.Flags().Changed("until")):
+		case !o.hasEnd() && state == v1alpha1.OverrideStarted:
 			return cli.ErrEndRequired
 		}
 		return nil
 	}
-	return overrideCommand(f, o.decide, cmd)
+	return overrideCommand(f, o, o.decide, cmd)
 }
 
 // overrideCommand adds the flags that start, stop and resume share, and makes the command carry out the result of
 // decide for each selected object.
-func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobra.Command {
+func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *cobra.Command) *cobra.Command {
 	flags := selection.AddFlags(f, cmd, slices.Concat(kinds.Schedules, kinds.Groups)...)
 	run := &overrideRun{cmd: cmd, decide: decide, output: cli.AddOutputFlag(cmd, "name")}
 	cli.AddDryRunFlag(cmd, &run.dryRun)
@@ -132,7 +133,13 @@ func overrideCommand(f cli.Factory, decide decideFunc, cmd *cobra.Command) *cobr
 		run.now = f.Clock.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 		run.messages = run.output.Messages(cmd)
 		run.selection.Starts = cmd.Name() == "start"
-		err = selection.ForEach(f, cmd, &run.selection, run.apply)
+		found, err := selection.Resolve(f, cmd, &run.selection)
+		if err == nil {
+			err = o.checkUntil(run, found)
+		}
+		if err == nil {
+			err = found.ForEach(cmd, &run.selection, run.apply)
+		}
 		run.report()
 		if len(run.pending.Overrides) > 0 {
 			f.WarnIfManagerIsDown(cmd)

@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -92,6 +93,8 @@ type overrideOptions struct {
 	state         v1alpha1.OverrideState
 	until, reason string
 	duration      time.Duration
+	// zones holds the time zones of all selected schedules, in which until is read.
+	zones scheduled.Zones
 }
 
 func (o *overrideOptions) hasEnd() bool { return o.until != "" || o.duration != 0 }
@@ -118,7 +121,8 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	plan, end := target.PlanWith(nil), now.Add(o.duration)
 	if o.until != "" {
 		var err error
-		if end, err = plan.Instant(o.until, now); err != nil {
+		o.zones.Add(target.Ref.Describe(target.Ref.Namespace), plan)
+		if end, err = o.zones.Instant(o.until, now); err != nil {
 			return overrideChange{}, err
 		}
 	}

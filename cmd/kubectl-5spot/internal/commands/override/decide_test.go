@@ -222,7 +222,7 @@ func TestDecideOverride(t *testing.T) {
 			`.*\nstill paused, .*\nWarning: .* or its Cluster is paused`},
 		{"start during an upgrade with the default policy", start("22:00"), officeTarget(upgrading("")), evening, `Started.*\n.*\nA Machine is created now.`},
 
-		{"start while the referenced schedule is missing", start("22:00"), officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared = nil }), evening,
+		{"start while the referenced schedule is missing", start("2026-12-21T22:00+01:00"), officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared = nil }), evening,
 			`Started.*\non until it is stopped, .*\nA Machine is created now.\n` +
 				`Warning: the Machine keeps running after the override expires, .*kubectl 5spot stop sm/office -n team --for 2h.\nWarning: .* There is no SharedSchedule hours .*`},
 		{"start while a list is missing", start("22:00"), officeTarget(withSchedule(missingList)), evening,
