@@ -45,7 +45,7 @@ const (
 	ProviderName = "addon-5spot"
 )
 
-//go:embed crd/bases/*.yaml admission/authorization.yaml admission/bookings.yaml admission/deletion.yaml admission/gaps.yaml admission/nodegates.yaml admission/outdated.yaml admission/overrides.yaml admission/pool_state.yaml admission/pools.yaml admission/reclaim.yaml admission/removals.yaml admission/schedules.yaml admission/sizes.yaml admission/validation.yaml admission/variables.yaml
+//go:embed crd/bases/*.yaml admission/authorization.yaml admission/bookings.yaml admission/deletion.yaml admission/nodegates.yaml admission/outdated.yaml admission/overrides.yaml admission/pool_state.yaml admission/pools.yaml admission/reclaim.yaml admission/removals.yaml admission/schedules.yaml admission/sizes.yaml admission/validation.yaml admission/variables.yaml
 var sources embed.FS
 
 // CRDs returns the provider's CustomResourceDefinitions as config/default renders them. Each call returns new

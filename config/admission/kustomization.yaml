@@ -7,7 +7,6 @@ resources:
 - authorization.yaml
 - bookings.yaml
 - deletion.yaml
-- gaps.yaml
 - nodegates.yaml
 - outdated.yaml
 - overrides.yaml

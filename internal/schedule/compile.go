@@ -116,7 +116,21 @@ func compileWindows(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Wi
 			onDayOff: spec.OnDayOff,
 		})
 	}
+
+	closeGaps(windows)
 	return windows
+}
+
+// closeGaps extends each window that ends one minute before a window starts. A user who writes 23:59 before 00:00 means
+// no gap, and the gap would remove every Machine. The days do not matter, because one more minute does no harm.
+func closeGaps(windows []window) {
+	for i, w := range windows {
+		nextMinute := (w.end + 1) % minutesInDay
+		lastsAllDay := w.length() == minutesInDay
+		if !lastsAllDay && slices.ContainsFunc(windows, func(other window) bool { return other.start == nextMinute }) {
+			windows[i].end = nextMinute
+		}
+	}
 }
 
 func compileExceptions(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Exception) []exceptionRule {
@@ -184,6 +198,9 @@ func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Ex
 			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w: %s", errEndOfDay, omitEnd)))
 		case err != nil:
 			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w, or %s", err, omitEnd)))
+		}
+		if minute == minutesInDay-1 && ptr.Deref(spec.Active, false) { // As in [closeGaps], 23:59 means midnight.
+			minute++
 		}
 		end = int64(minute) * secondsInMinute
 	}

@@ -93,6 +93,9 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 	}
 	force := func(exceptions []v1alpha1.Exception) {
 		for _, e := range slices.Backward(exceptions) {
+			if e.End == "23:59" && *e.Active {
+				e.End = "24:00"
+			}
 			o.forced = append(o.forced, e)
 			o.byDays = o.byDays && e.Start+e.End == ""
 		}
@@ -113,7 +116,14 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 		}
 	}
 	o.byDays = o.byDays && len(spec.Windows)+len(spec.DaysOfWeek) == 0
-	o.windows = spec.Windows
+	o.windows = slices.Clone(spec.Windows)
+	for i, w := range o.windows {
+		end, _ := time.Parse("15:04", w.End)
+		later := end.Add(time.Minute).Format("15:04")
+		if w.Start != w.End && slices.ContainsFunc(spec.Windows, func(next v1alpha1.Window) bool { return next.Start == later }) {
+			o.windows[i].End = later
+		}
+	}
 	o.days, o.hours = named(spec.DaysOfWeek), numbered(spec.HoursOfDay)
 	var err error
 	if o.zone, err = timezone.Load(spec.Timezone); err != nil {

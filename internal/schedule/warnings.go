@@ -19,27 +19,17 @@ package schedule
 import (
 	"fmt"
 	"time"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
 // Oddities returns warnings about probably unintended behavior of the schedule in the year after t. It warns if
-// the schedule is never active, if it is inactive for a single minute, or if a DST change skips or repeats part of
-// a window. It also reports recurring windows without a date, and includes [Plan.ExceptionWarnings].
+// the schedule is never active, or if a DST change skips or repeats part of a window.
+// It also reports recurring windows without a date, and includes [Plan.ExceptionWarnings].
 func (p *Plan) Oddities(t time.Time) []string {
 	warnings := append(p.recurrenceWarnings(t), p.ExceptionWarnings(t)...)
 	end := t.AddDate(1, 0, 0)
 	spans := p.Spans(t, end)
 	if len(spans) == 0 && !p.rules.inactiveByDesign() {
 		return append(warnings, "The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows.")
-	}
-
-	for i := 1; i < len(spans); i++ {
-		if from, to := spans[i-1].To, spans[i].From; to.Sub(from) == time.Minute {
-			warnings = append(warnings, fmt.Sprintf("The schedule is inactive for a single minute, for example at %s, because a window excludes its end time. If that is not intended, set end to %s.",
-				timezone.Format(from), to.Format("15:04")))
-			break
-		}
 	}
 
 	for shift, ok := p.NextShift(t); ok && shift.Before(end); shift, ok = p.NextShift(shift) {

@@ -37,14 +37,8 @@ func TestOdditiesWarnsAboutLikelyMistakes(t *testing.T) {
 		from     string
 		messages []string
 	}{
-		{"every day from 00:00 to 23:59", in(berlin, window("mon-sun", "00:00", "23:59")), "2026-10-22T08:00:00Z",
-			list("The schedule is inactive for a single minute, for example at Thu 2026-10-22 23:59 CEST, because a window excludes its end time. If that is not intended, set end to 00:00.")},
-		{"a one-minute gap at noon", in("UTC", window("mon", "08:00", "11:59"), window("mon", "12:00", "17:59")), "2026-10-22T08:00:00Z",
-			list("The schedule is inactive for a single minute, for example at Mon 2026-10-26 11:59 UTC, because a window excludes its end time. If that is not intended, set end to 12:00.")},
 		{"only inactive exceptions", v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{exception("2026-12-24", "2026-12-24", false)}}, "2026-10-22T08:00:00Z",
 			list("The schedule is never active in the next 12 months. If that is not intended, set daysOfWeek and hoursOfDay, or windows.")},
-		{"a single day until 23:59", in("UTC", window("mon", "00:00", "23:59")), "2026-10-22T08:00:00Z", nil},
-		{"another window covers the gap", in("UTC", window("mon-sun", "00:00", "23:59"), window("mon-sun", "23:00", "01:00")), "2026-10-22T08:00:00Z", nil},
 		{"a window inside the DST hour", in(berlin, window("mon-sun", "02:00", "02:45")), "2026-12-24T08:00:00Z",
 			list("On Sun 2027-03-28, a clock change (DST) skips 02:00 to 02:45, so that part of the schedule does not run.",
 				"On Sun 2027-10-31, a clock change (DST) repeats 02:00 to 02:45, so that part of the schedule runs twice.")},

@@ -26,7 +26,7 @@ import (
 )
 
 func TestTextEndsWithTotals(t *testing.T) {
-	allDay := v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "00:00", End: "23:59"}}}
+	allDay := v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "00:00", End: "23:58"}}}
 	for _, row := range []struct {
 		schedule v1alpha1.Schedule
 		at       string
@@ -35,7 +35,7 @@ func TestTextEndsWithTotals(t *testing.T) {
 	}{
 		{officeHours().Spec.Schedule, "2026-12-07", 2, "14 days: on for 90 h, off for 246 h"},
 		{officeHours().Spec.Schedule, "2026-10-22", 2, "14 days: on for 90 h, off for 247 h"}, // DST ends in this period.
-		{allDay, "2026-12-07", 1, "7 days: on for 167 h 53 min, off for 7 min"},
+		{allDay, "2026-12-07", 1, "7 days: on for 167 h 46 min, off for 14 min"},
 	} {
 		t.Run(row.sum, func(t *testing.T) {
 			g, sm := NewWithT(t), officeHours()
@@ -50,10 +50,10 @@ func TestTextEndsWithTotals(t *testing.T) {
 func TestNewNotesScheduleWarnings(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
 	sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{
-		{Days: []string{"mon-sun"}, Start: "02:00", End: "02:45"}, {Days: []string{"mon-sun"}, Start: "02:46", End: "04:00"},
+		{Days: []string{"mon-sun"}, Start: "02:00", End: "02:45"},
 	}}
 	p := previewed(g, sm, now.Add(100*24*time.Hour).Format(time.RFC3339), 1)
-	g.Expect(p.Notes).To(ContainElements(HavePrefix("The schedule is inactive for a single minute"), HavePrefix("On Sun 2027-03-28, a clock change (DST) skips")))
+	g.Expect(p.Notes).To(ContainElement(HavePrefix("On Sun 2027-03-28, a clock change (DST) skips")))
 }
 
 func TestCalendarAndTotalsIncludeGracePeriod(t *testing.T) {
