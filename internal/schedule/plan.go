@@ -29,7 +29,7 @@ import (
 type Inputs struct {
 	// Own is the schedule in the object's own spec.
 	Own v1alpha1.Schedule
-	// Subject is the kind of that object. It affects only messages.
+	// Subject is the kind of that object. A SharedSchedule can be a mere list of days off, unlike the others.
 	Subject Subject
 	// Override is the object's ScheduleOverride, or nil. It takes precedence over the schedule until it expires.
 	Override *v1alpha1.ScheduleOverride
@@ -100,6 +100,7 @@ type Plan struct {
 // can still have windows: [TrackWindows] only reports them, and [CloseWindows] also stops a Machine outside them.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
+	resolved.rejectOnlyDaysOff(path)
 	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC), zoneOrigin: resolved.zoneOrigin()}
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override

@@ -43,6 +43,12 @@ type rules struct {
 	sources []source
 }
 
+// canBeActive reports whether the rules have regular hours or an active exception, or are meant to have neither.
+func (r *rules) canBeActive() bool {
+	hasHours := r.days != daySet{} || len(r.windows) > 0
+	return hasHours || r.onDemand || slices.ContainsFunc(r.exceptions, func(e exceptionRule) bool { return e.active })
+}
+
 // window is a time range that repeats on weekdays or on recurring dates. start and end are in minutes since
 // midnight. If end is not later than start, the window ends on the next day.
 type window struct {

@@ -81,6 +81,21 @@ func resolve(in Inputs, path *field.Path) compiledSchedule {
 	return r.compiledSchedule
 }
 
+// rejectOnlyDaysOff adds an error if the schedule would keep its Machines off for good, as after a list of holidays has
+// replaced the hours. A SharedSchedule itself can be such a list.
+func (r *resolver) rejectOnlyDaysOff(path *field.Path) {
+	isComplete := len(r.errs) == 0 && r.disabledBy == "" && r.missing == ""
+	if !isComplete || r.Subject == ForSharedSchedule || r.rules.canBeActive() {
+		return
+	}
+
+	problem := "this schedule has only days off: set windows, or set onDemand to true to run only when started"
+	if r.rules.sharedName != "" {
+		problem = fmt.Sprintf("SharedSchedule %s has only days off: give it windows, or move it from ref to exceptionsFrom", r.rules.sharedName)
+	}
+	r.errs = field.ErrorList{field.Required(path, problem)}
+}
+
 // addSchedule merges spec into the result in order of increasing precedence: the SharedSchedule in ref, then
 // exceptionsFrom, then the exceptions of spec itself. sharedName names the SharedSchedule that spec belongs to,
 // and is empty for the object's own schedule.

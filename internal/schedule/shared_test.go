@@ -19,7 +19,9 @@ package schedule
 import (
 	"testing"
 
+	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -122,6 +124,34 @@ func TestPlanPrecedenceWithSharedSchedules(t *testing.T) {
 		plan, errs := NewPlan(Inputs{Own: ref(name), Namespace: "team", Shared: all}, root)
 		if len(errs) != 1 || errs[0].Field != expected || plan.At(at(t, "2026-12-21T15:00:00Z")).Reason != v1alpha1.InvalidSpecReason {
 			t.Errorf("%s: got %v, expected an error at %s", name, errs, expected)
+		}
+	}
+}
+
+func TestScheduleWithOnlyDaysOffIsInvalidForItsUsers(t *testing.T) {
+	const dayOff = `exceptions: [{from: "2027-12-24", active: false}]`
+	lists := shared("team", map[string]v1alpha1.Schedule{
+		"holidays": parseSchedule(t, "{"+dayOff+"}"),
+		"extra":    parseSchedule(t, `{exceptions: [{from: "2027-12-24", active: true}]}`),
+	})
+
+	for spec, want := range map[string]Wants{
+		dayOff:                                       Keep,
+		`ref: {name: holidays}`:                      Keep,
+		`exceptionsFrom: [{name: holidays}]`:         Keep,
+		`onDemand: true, ` + dayOff:                  Off,
+		`ref: {name: extra}`:                         Off,
+		`exceptionsFrom: [{name: extra}], ` + dayOff: Off,
+	} {
+		for _, subject := range []Subject{ForMachine, ForPool, ForVariable} {
+			in := Inputs{Own: parseSchedule(t, "{"+spec+"}"), Subject: subject, Namespace: "team", Shared: lists}
+			plan, errs := NewPlan(in, field.NewPath("spec", "schedule"))
+
+			g := NewWithT(t)
+			g.Expect(plan.At(at(t, "2027-01-04T12:00:00Z")).Wants).To(Equal(want), spec)
+			if want == Keep {
+				g.Expect(errs.ToAggregate()).To(MatchError(ContainSubstring("has only days off")))
+			}
 		}
 	}
 }
