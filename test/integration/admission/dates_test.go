@@ -20,6 +20,7 @@ package admission
 
 import (
 	"context"
+	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -50,7 +51,7 @@ var _ = It("The controller rejects the same recurring dates as the API server", 
 	}
 })
 
-var _ = Describe("The API server warns about the removal of", func() {
+var _ = Describe("The API server", func() {
 	const withoutWindows = `"daysOfWeek": null, "hoursOfDay": null, "exceptions": [{"from": "2027-01-01", "active": false}]`
 	merge := func(patch string) client.Patch { return client.RawPatch(types.MergePatchType, []byte(patch)) }
 	create := func(ctx context.Context, manifest string) client.Object {
@@ -66,25 +67,27 @@ var _ = Describe("The API server warns about the removal of", func() {
 		return *warned, err
 	}
 
-	It("all windows of a schedule, unless it becomes onDemand", func(ctx context.Context) {
+	It("rejects the removal of all windows, unless the schedule becomes onDemand or has an active exception", func(ctx context.Context) {
 		for _, manifest := range []string{valid, validPool} {
 			o := create(ctx, manifest)
 			edit := func(fields string) func(client.Client) error {
 				return func(c client.Client) error { return c.Patch(ctx, o, merge(`{"spec": {"schedule": {`+fields+`}}}`)) }
 			}
-			Eventually(warningsOf).WithArguments(edit(withoutWindows)).Should(ConsistOf(ContainSubstring("this edit leaves the schedule without windows, so")))
+			Eventually(edit(withoutWindows)).WithArguments(client.NewDryRunClient(admin)).
+				Should(MatchError(ContainSubstring("this edit leaves the schedule without windows, so")))
+			Expect(warningsOf(edit(strings.Replace(withoutWindows, "false", "true", 1)))).To(BeEmpty())
 			Expect(warningsOf(edit(withoutWindows + `, "onDemand": true`))).To(BeEmpty())
 			Expect(warningsOf(edit(`"hoursOfDay": ["8"]`))).To(BeEmpty())
 		}
 	})
 
-	It("a SharedSchedule in use, or of its windows, with the number of users", func(ctx context.Context) {
+	It("warns about the deletion of a SharedSchedule in use, and rejects a list of holidays in its place", func(ctx context.Context) {
 		o := create(ctx, validSharedSchedule)
 		remove := func(c client.Client) error { return c.Delete(ctx, o) }
 		Expect(warningsOf(remove)).To(BeEmpty())
 		Expect(admin.Status().Patch(ctx, o, merge(`{"status": {"users": 100}}`))).To(Succeed())
 		Eventually(warningsOf).WithArguments(remove).Should(ConsistOf(ContainSubstring("SharedSchedule removals is still in use (users: 100)")))
-		Expect(warningsOf(func(c client.Client) error { return c.Patch(ctx, o, merge(`{"spec": {`+withoutWindows+`}}`)) })).
-			To(ConsistOf(ContainSubstring("without windows (users: 100)")))
+		Eventually(func() error { return admin.Patch(ctx, o, merge(`{"spec": {`+withoutWindows+`}}`), client.DryRunAll) }).
+			Should(MatchError(ContainSubstring("without windows (users: 100)")))
 	})
 })
