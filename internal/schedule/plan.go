@@ -74,6 +74,7 @@ type Plan struct {
 	// missing describes a referenced SharedSchedule that does not exist. It is empty if all of them exist.
 	missing           string
 	missingExceptions MissingExceptionsPolicy
+	subject           Subject
 	// reclaim is the object's own override if its state is Reclaimed. It also applies while the plan is halted.
 	reclaim *v1alpha1.ScheduleOverride
 	// overrides are sorted by precedence, highest first.
@@ -95,13 +96,12 @@ type Plan struct {
 // error names a field under path and explains how to fix it. Some errors, such as an unknown time zone, cannot be
 // detected by the CRD's CEL rules and are only found here.
 //
-// If the schedule is disabled or invalid, the plan is never active. Without a valid time zone, it uses UTC. If it references a missing
-// SharedSchedule, only an override starts a Machine, which [Plan.At] enforces. If only exceptionsFrom is affected, the plan
-// can still have windows: [TrackWindows] only reports them, and [CloseWindows] also stops a Machine outside them.
+// If the schedule is disabled or invalid, the plan is never active. Without a valid time zone, it uses UTC. If the SharedSchedule
+// in ref is missing, only an override starts a Machine. If one in exceptionsFrom is missing, in.MissingExceptions applies.
 func NewPlan(in Inputs, path *field.Path) (*Plan, field.ErrorList) {
 	resolved := resolver{Inputs: in, compiledSchedule: resolveCached(in, path)}
 	resolved.rejectOnlyDaysOff(path)
-	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC), zoneOrigin: resolved.zoneOrigin()}
+	plan := &Plan{zone: cmp.Or(resolved.zone, time.UTC), zoneOrigin: resolved.zoneOrigin(), subject: in.Subject}
 	if in.Override != nil && in.Override.Spec.State == v1alpha1.OverrideReclaimed {
 		plan.reclaim = in.Override
 	}
@@ -199,7 +199,7 @@ func Overridden(reason string) bool {
 }
 
 // At returns the desired state at t. A reclaimed host or a halt replaces the schedule. While Bookings are unreadable,
-// the end of a window keeps the Machine. While a SharedSchedule is missing, no window starts one.
+// the end of a window keeps the Machine. So can a missing SharedSchedule.
 func (p *Plan) At(t time.Time) State {
 	haltDeletesAtOnce := p.halt != nil && p.halt.Wants == Gone
 	if Reclaimed(p.reclaim, t) && !haltDeletesAtOnce {

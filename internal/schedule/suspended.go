@@ -27,13 +27,13 @@ import (
 )
 
 // MissingExceptionsPolicy determines how a schedule's remaining rules apply while a SharedSchedule in
-// exceptionsFrom does not exist. They never start a Machine, because the missing list may contain a holiday.
+// exceptionsFrom does not exist. A needless start on a holiday costs less than a missed working day.
 type MissingExceptionsPolicy int
 
 const (
 	// IgnoreWindows keeps existing Machines, and the plan has no windows.
 	IgnoreWindows MissingExceptionsPolicy = iota
-	// TrackWindows keeps existing Machines, but the plan reports the windows of the remaining rules.
+	// TrackWindows starts Machines in the windows of the remaining rules and in Bookings, and keeps them afterwards.
 	TrackWindows
 	// CloseWindows is like TrackWindows, but shuts Machines down outside those windows.
 	CloseWindows
@@ -109,11 +109,14 @@ func stoppedState(spec v1alpha1.Schedule, path *field.Path) *State {
 		Message: path.Child("enabled").String() + " is false and whenDisabled is Stop; set enabled to true to resume the schedule"}
 }
 
-// StopsOnlyByOverride reports whether a missing SharedSchedule leaves the plan without windows. Machines then keep
-// running even after the override that started them has expired.
+// StopsOnlyByOverride reports whether a missing SharedSchedule keeps Machines running even after the override that
+// started them has expired.
 func (p *Plan) StopsOnlyByOverride() bool {
-	return p.missing != "" && p.missingExceptions == IgnoreWindows
+	return p.missing != "" && (p.missingExceptions == IgnoreWindows || p.subject == ForPool)
 }
+
+// LacksOnlyExceptions reports whether a list in exceptionsFrom is missing, but windows and Bookings still start Machines.
+func (p *Plan) LacksOnlyExceptions() bool { return p.missing != "" && p.hasWindows && p.halt == nil }
 
 // stateWhileMissing returns the desired state while a referenced SharedSchedule does not exist. state is the
 // result of the overrides and the remaining rules.
@@ -128,11 +131,15 @@ func (p *Plan) stateWhileMissing(unix int64, state State) State {
 	}
 
 	state.Reason = v1alpha1.ScheduleNotFoundReason
-	state.Message = p.missing + ". No new Machine is created, and an existing one is deleted when its window closes"
 	if p.missingExceptions == IgnoreWindows {
 		return State{Reason: state.Reason, Message: p.missing + ". Existing Machines keep running and no new ones are created", Missing: p.missing}
 	}
-	if state.Wants == On || p.missingExceptions == TrackWindows {
+
+	state.Message = p.missing + ". Until then, windows also open on its days off"
+	if p.subject == ForPool {
+		state.Message += ", and the pools do not shrink"
+	}
+	if state.Wants == Off && p.missingExceptions == TrackWindows {
 		state.Wants = Keep
 	}
 	return state

@@ -35,7 +35,7 @@ import (
 
 // WithBookings returns the schedule with those of its Cluster's Bookings that apply to it, as additional windows.
 func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
-	if !s.isValidAndEnabled() {
+	if !s.isValidAndEnabled() && !s.LacksOnlyExceptions() {
 		return s
 	}
 

@@ -22,8 +22,10 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -79,5 +81,54 @@ func TestDecideContinuesTheStateThatAnEarlierReleaseStoredDuringABooking(t *test
 		state.Replicas = scaledTo
 		state.seen.Next = nextTransition{At: metav1.NewTime(monday(42))}
 		g.Expect([]int32{replicasAt(20), replicasAt(32), replicasAt(42)}).To(Equal(want))
+	}
+}
+
+func TestDecideWakesButNeverShrinksAPoolWhileAListOfExceptionsIsMissing(t *testing.T) {
+	monday := func(hour int) time.Time { return time.Date(2027, time.January, 4, hour, 0, 0, 0, time.UTC) }
+	size := func(replicas int32) *v1alpha1.PoolSize { return &v1alpha1.PoolSize{Replicas: &replicas} }
+	for name, row := range map[string]struct {
+		inside, outside *v1alpha1.PoolSize
+		// The list is deleted at the hour deleted. Zero for bookedFrom means no Booking.
+		deleted, bookedFrom int
+		// want holds the replicas at 07:00, 12:00, 20:00, 22:00, and on Tuesday at 09:00 and 20:00.
+		want []int32
+	}{
+		"both sizes":         {inside: size(3), outside: size(0), deleted: 21, want: []int32{0, 3, 0, 0, 3, 3}},
+		"hibernation":        {outside: size(0), deleted: 21, want: []int32{0, 2, 0, 0, 2, 2}},
+		"a Booking":          {inside: size(3), outside: size(0), deleted: 21, bookedFrom: 22, want: []int32{0, 3, 0, 3, 3, 3}},
+		"deleted by day":     {inside: size(3), outside: size(0), deleted: 13, want: []int32{0, 3, 3, 3, 3, 3}},
+		"smaller in windows": {inside: size(0), outside: size(3), deleted: 13, want: []int32{3, 0, 3, 3, 3, 3}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "office"}, Spec: v1alpha1.ScheduledPoolSpec{
+				ClusterName: "dev-1", MachineDeployment: "workers", Inside: row.inside, Outside: *row.outside,
+				Schedule: v1alpha1.Schedule{
+					DaysOfWeek: []string{"mon-fri"}, HoursOfDay: []string{"8-17"}, ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "holidays"}},
+				},
+			}}
+			var booked []*v1alpha1.Booking
+			if row.bookedFrom > 0 {
+				spec := v1alpha1.BookingSpec{From: metav1.NewTime(monday(row.bookedFrom)), Until: metav1.NewTime(monday(row.bookedFrom + 1))}
+				booked = append(booked, &v1alpha1.Booking{Spec: spec})
+			}
+
+			state := State{Replicas: 2}
+			replicas := map[int]int32{}
+			for hour := range 48 {
+				objects := inputs.PoolObjects{ScheduledPool: sp, Shared: schedule.Shared{}}
+				if hour < row.deleted {
+					objects.Shared[types.NamespacedName{Name: "holidays"}] = &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{UID: "list"}}
+				}
+				plan, errs := objects.Plan()
+				now := monday(hour)
+				sources := []Source{SourceOf(objects, plan, errs, now).WithBookings(booked, now)}
+				state = Decide(Input{State: state, Sources: sources, Now: now, SettlingTime: time.Minute}).State
+				replicas[hour] = state.Replicas
+			}
+
+			got := []int32{replicas[7], replicas[12], replicas[20], replicas[22], replicas[33], replicas[44]}
+			NewWithT(t).Expect(got).To(Equal(row.want))
+		})
 	}
 }

@@ -146,6 +146,10 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 // at evaluates the schedule for another time.
 func (s Source) at(t time.Time) Source {
 	s.State = s.plan.At(t)
+	if s.LacksOnlyExceptions() {
+		s.State.Wants = s.wantsWithoutExceptions()
+		s.Problem = ""
+	}
 	if s.State.Wants == schedule.Keep && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %s", s, s.State.Message)
 	}
@@ -155,6 +159,23 @@ func (s Source) at(t time.Time) Source {
 		s.isBooked = s.IsActive() && !s.regular.Active(t)
 	}
 	return s
+}
+
+// LacksOnlyExceptions reports whether a list of exceptions is missing. The schedule then has a problem only while it would
+// specify the smaller of its two sizes.
+func (s Source) LacksOnlyExceptions() bool { return s.plan != nil && s.plan.LacksOnlyExceptions() }
+
+// wantsWithoutExceptions returns the state of a schedule whose list of exceptions is missing. The plan applies the inside
+// size and withholds the outside size, which is the wrong way round if the inside size is smaller.
+func (s Source) wantsWithoutExceptions() schedule.Wants {
+	switch {
+	case !s.ShrinksInWindow() || schedule.Overridden(s.State.Reason):
+		return s.State.Wants
+	case s.IsActive():
+		return schedule.Keep
+	default:
+		return schedule.Off
+	}
 }
 
 // SourceOfVariable evaluates the ClusterClass variable. root names it in errors.

@@ -156,7 +156,7 @@ func findMachine(ctx context.Context, evaluator *schedules.Evaluator, cluster *c
 	switch {
 	case annotations.IsPaused(cluster, sm):
 		target.Suspension = &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: pause.Cause(cluster, "ScheduledMachine", sm)}
-	case !schedule.IsScheduleReason(state.Reason):
+	case !schedule.IsScheduleReason(state.Reason) && !plan.LacksOnlyExceptions():
 		target.Suspension = obstacleOf(state)
 	}
 	return Result{Cluster: cluster, Targets: []*Target{target}}, nil
@@ -208,7 +208,14 @@ func poolTarget(p pool.Pool, cluster *clusterv1.Cluster, decision sizing.Decisio
 	}
 
 	for _, s := range decision.Schedules() {
-		if s.IsBookedBy(spec) && s.Problem != "" && s.Plan() != nil {
+		switch {
+		case !s.IsBookedBy(spec) || s.Problem == "" || s.Plan() == nil:
+		case s.LacksOnlyExceptions(): // Its problem ends when the Booking begins.
+			target.plans = append(target.plans, s.Plan())
+			if target.Suspension != nil && target.Suspension.Message == s.Problem {
+				target.Suspension = nil
+			}
+		default:
 			target.invalidPlans = append(target.invalidPlans, s.Plan())
 		}
 	}

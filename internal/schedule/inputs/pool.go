@@ -64,6 +64,7 @@ func (o PoolObjects) Plan() (*schedule.Plan, field.ErrorList) {
 	in := schedule.Inputs{
 		Own: sp.Spec.Schedule, Namespace: sp.Namespace, Override: o.Override, Shared: o.Shared, SharedOverride: o.SharedOverride,
 		Early: EarlyStart(sp.Spec.StartEarly, sp.Status.LastStarts), Halt: unreadableState(o.unreadable), Subject: schedule.ForPool,
+		MissingExceptions: schedule.TrackWindows,
 	}
 
 	specErrs := validatePool(sp.Spec)

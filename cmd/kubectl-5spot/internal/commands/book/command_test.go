@@ -33,6 +33,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
@@ -124,5 +126,20 @@ func TestBookReportsNoUnknownOutcomeIfNothingWasStored(t *testing.T) {
 		}
 		_, _, err := plugin.ExecuteLine(t, "book dev --for 2h"+flags)
 		NewWithT(t).Expect(err).To(MatchError(And(ContainSubstring(answer.Error()), Not(ContainSubstring("unknown")))))
+	}
+}
+
+func TestBookStartsItsTargetsWhileAListOfHolidaysIsMissing(t *testing.T) {
+	hours := environment.NeverOpen()
+	hours.ExceptionsFrom = []v1alpha1.ScheduleReference{{Name: "deleted"}}
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Machine(f.Cluster("dev").Name, "desk", hours, false)
+	f.Schedule(f.Deployment("dev", "workers", 0), "workers", hours, 2)
+
+	for _, flags := range []string{"", "--from tomorrow", "--schedule sm/desk", "--schedule sm/desk --from tomorrow"} {
+		plugintest.LogInToFleet(t, f)
+		out, warnings, err := plugin.ExecuteLine(t, "book dev --for 1h "+flags)
+		NewWithT(t).Expect(warnings, err).To(BeEmpty(), flags)
+		NewWithT(t).Expect(out).To(ContainSubstring("extra machine-hours"), flags)
 	}
 }
