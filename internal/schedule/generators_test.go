@@ -196,11 +196,18 @@ func genShared(spec v1alpha1.Schedule, around time.Time) *rapid.Generator[Inputs
 		namespace := func() string { return rapid.SampledFrom([]string{"", "team", "platform"}).Draw(t, "namespace") }
 		lists := func(from string) (refs []v1alpha1.ScheduleReference) {
 			for range rapid.IntRange(0, 2).Draw(t, "lists") {
-				refs = append(refs, share(v1alpha1.Schedule{
+				list := v1alpha1.Schedule{
 					Exceptions: genSpans(around).Draw(t, "shared exceptions"),
 					// exceptionsFrom ignores these fields.
-					Timezone: "Pacific/Apia", Enabled: new(false), ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "nobody"}},
-				}, from, namespace()))
+					Enabled: new(false), ExceptionsFrom: []v1alpha1.ScheduleReference{{Name: "nobody"}},
+				}
+				var keepTimezone *bool
+				if rapid.Bool().Draw(t, "with an ignored zone") {
+					list.Timezone, keepTimezone = "Pacific/Apia", new(false)
+				}
+				ref := share(list, from, namespace())
+				ref.KeepTimezone = keepTimezone
+				refs = append(refs, ref)
 			}
 			return refs
 		}

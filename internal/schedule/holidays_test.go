@@ -73,18 +73,24 @@ func planWithList(t *testing.T, list string, keepTimezone *bool) *Plan {
 	return planned(t, Inputs{Own: own, Namespace: "team", Shared: shared("team", map[string]v1alpha1.Schedule{"list": parseSchedule(t, list)})})
 }
 
-func TestKeepTimezoneConvertsImportedTimes(t *testing.T) {
-	const earlyClose = `{timezone: America/New_York, exceptions: [{from: "2027-11-26", start: "13:00", active: false}]}`
-	g, now := NewWithT(t), at(t, "2027-06-01T00:00:00Z")
-	plan := planWithList(t, earlyClose, nil)
-	expectNext(t, plan, "2027-11-26T00:00:00Z", "2027-11-29T14:30:00Z")
-	g.Expect(plan.Oddities(now)).To(ConsistOf(HavePrefix("SharedSchedule list has the time zone America/New_York, but the times of its exceptions are read in Europe/London.")))
-	g.Expect(planWithList(t, earlyClose, new(false)).Oddities(now)).To(BeEmpty())
+func TestImportedTimesKeepTheZoneOfTheirList(t *testing.T) {
+	const earlyClose = `exceptions: [{from: "2027-11-26", start: "13:00", active: false}]`
+	const inNewYork = "{timezone: America/New_York, " + earlyClose + "}"
+	for _, keepTimezone := range []*bool{nil, new(true)} {
+		plan := planWithList(t, inNewYork, keepTimezone)
+		expectTimeline(t, plan, "2027-11-26T00:00:00Z", "2027-11-26T14:30:00Z", "2027-11-26T18:00:00Z")
+		NewWithT(t).Expect(plan.At(at(t, "2027-11-26T18:00:00Z")).Message).To(ContainSubstring("13:00 to 24:00 in America/New_York"))
+	}
 
-	plan = planWithList(t, earlyClose, new(true))
-	expectTimeline(t, plan, "2027-11-26T00:00:00Z", "2027-11-26T14:30:00Z", "2027-11-26T18:00:00Z")
-	g.Expect(plan.At(at(t, "2027-11-26T18:00:00Z")).Message).To(ContainSubstring("13:00 to 24:00 in America/New_York"))
-	g.Expect(plan.Oddities(now)).To(BeEmpty())
+	expectNext(t, planWithList(t, inNewYork, new(false)), "2027-11-26T00:00:00Z", "2027-11-29T14:30:00Z")
+}
+
+func TestImportedDaysAndTimesWithoutAZoneAreLocalByDefault(t *testing.T) {
+	dayInTokyo := planWithList(t, `{timezone: Asia/Tokyo, exceptions: [{from: "2027-11-26", active: false}]}`, nil)
+	expectTimeline(t, dayInTokyo, "2027-11-25T00:00:00Z", "2027-11-25T14:30:00Z", "2027-11-25T21:00:00Z", "2027-11-29T14:30:00Z")
+
+	inSummer := planWithList(t, `{timezone: UTC, exceptions: [{from: "2027-07-01", start: "16:00", active: false}]}`, nil)
+	expectTimeline(t, inSummer, "2027-07-01T00:00:00Z", "2027-07-01T13:30:00Z", "2027-07-01T15:00:00Z")
 }
 
 func TestOdditiesWarnsBeforeAListRunsOut(t *testing.T) {

@@ -133,20 +133,18 @@ func (r *resolver) addSchedule(spec v1alpha1.Schedule, namespace, sharedName str
 func (r *resolver) importExceptions(shared *v1alpha1.SharedSchedule, ref v1alpha1.ScheduleReference) {
 	name, zoneName := r.displayName(shared), cmp.Or(shared.Spec.Timezone, utc)
 	exceptions := compileExceptions(&r.errs, sharedSpecPath(name).Child("exceptions"), shared.Spec.Exceptions)
-	imported := newSource(shared.Spec, name, true)
-	switch {
-	case zoneName == r.zone.String():
-	case ptr.Deref(ref.KeepTimezone, false):
+	keepsZone := ptr.Deref(ref.KeepTimezone, zoneName != utc) // UTC is the default, so it shows no intent.
+	if keepsZone && zoneName != r.zone.String() {
 		zone := parseField(&r.errs, sharedSpecPath(name).Child("timezone"), zoneName, loadZone)
 		for i := range exceptions {
-			exceptions[i].zone = zone
+			if exceptions[i].timed || ref.KeepTimezone != nil { // By default, a whole day is a local date.
+				exceptions[i].zone = zone
+			}
 		}
-	case ref.KeepTimezone == nil && zoneName != utc: // UTC is the default, so it shows no intent.
-		imported.ignoredZone = zoneName
 	}
 
 	r.addExceptions(exceptions, name)
-	r.rules.sources = append(r.rules.sources, imported)
+	r.rules.sources = append(r.rules.sources, newSource(shared.Spec, name, true))
 }
 
 // isSharedSpec reports whether path is the spec of a SharedSchedule. Every other kind has its schedule in a field

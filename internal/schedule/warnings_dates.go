@@ -32,8 +32,6 @@ type source struct {
 	daysOffList bool
 	// coverage is nil if the exceptions cannot run out.
 	coverage *Coverage
-	// ignoredZone is the time zone of an imported list, if its exceptions are read in another zone by default.
-	ignoredZone string
 }
 
 func newSource(spec v1alpha1.Schedule, sharedName string, isShared bool) source {
@@ -51,19 +49,17 @@ func (r *rules) inactiveByDesign() bool {
 	return r.onDemand || (len(r.sources) > 0 && r.sources[len(r.sources)-1].daysOffList)
 }
 
-// ExceptionWarnings returns warnings about exceptions in the year after t: a list that runs out, times that are read
-// in a different time zone than their list has, and days off that cut a window at midnight.
+// ExceptionWarnings returns warnings about exceptions in the year after t: a list that runs out, and days off that cut
+// a window at midnight.
 func (p *Plan) ExceptionWarnings(t time.Time) []string {
 	var warnings []string
-	x := p.expand(t, t.AddDate(1, 0, 0))
 	for _, s := range p.rules.sources {
-		for _, warning := range []string{s.coverageWarning(t), s.zoneWarning(x)} {
-			if warning != "" && !slices.Contains(warnings, warning) { // A list can be imported both directly and through ref.
-				warnings = append(warnings, warning)
-			}
+		warning := s.coverageWarning(t)
+		if warning != "" && !slices.Contains(warnings, warning) { // A list can be imported both directly and through ref.
+			warnings = append(warnings, warning)
 		}
 	}
-	return append(warnings, p.cutNightWarnings(x)...)
+	return append(warnings, p.cutNightWarnings(p.expand(t, t.AddDate(1, 0, 0)))...)
 }
 
 func (s source) coverageWarning(t time.Time) string {
@@ -75,16 +71,6 @@ func (s source) coverageWarning(t time.Time) string {
 		return ""
 	}
 	return message + sharedScheduleSuffix(s.sharedName) + "."
-}
-
-func (s source) zoneWarning(x *expansion) string {
-	if s.ignoredZone == "" || !slices.ContainsFunc(x.rules.exceptions, func(e exceptionRule) bool {
-		return e.sharedName == s.sharedName && e.timed && (e.repeat != nil || e.to > x.from)
-	}) {
-		return ""
-	}
-	return fmt.Sprintf("SharedSchedule %s has the time zone %s, but the times of its exceptions are read in %s. "+
-		"In exceptionsFrom, set keepTimezone to true to convert them, or to false if this is intended.", s.sharedName, s.ignoredZone, x.rules.zone)
 }
 
 // cutNightWarnings returns a warning for each window, or for hoursOfDay, if a day off cuts it at midnight.
