@@ -7,27 +7,8 @@ list=${2:?usage: generate-hosts.sh MANIFEST LIST}
 MANIFEST=$(cat "$1")
 export MANIFEST LC_ALL=C
 
-work=$(mktemp -d)
-trap 'rm -r "$work"' EXIT
-cat < "$list" > "$work/saved" # The list can be a pipe, which can be read only once.
-
-# A byte order mark, or the zero bytes of the first letter, show the encoding.
-case $(od -An -N4 -tx1 "$work/saved" | tr -d ' ') in
-  fffe0000 | ??000000) encoding=UTF-32LE ;;
-  0000*) encoding=UTF-32BE ;;
-  fffe* | ??00*) encoding=UTF-16LE ;;
-  feff* | 00*) encoding=UTF-16BE ;;
-  *) encoding= ;;
-esac
-convert() {
-  if [ -n "$encoding" ]; then iconv -f "$encoding" -t UTF-8; else cat; fi
-}
-if ! convert < "$work/saved" > "$work/text" || ! tr -d '\000' < "$work/text" | cmp -s - "$work/text"; then
-  echo "$list is not text in a single encoding: save it as CSV in UTF-8" >&2
-  exit 1
-fi
-
-awk -v RS='\r\n|\r|\n' '
+# Some versions of awk cannot read the zero bytes of UTF-16.
+tr '\000' '\001' < "$list" | awk -v RS='\r\n|\r|\n' '
   function report(text) { print text | "cat >&2" }
   function reject(problem) { report("line " line ": " problem); failed = 1 }
   function endsInsideQuotes(text) { return text ~ /[,;\t]"([^"]|"")*$/ && gsub(/"/, "", text) % 2 }
@@ -43,6 +24,7 @@ awk -v RS='\r\n|\r|\n' '
     ipv6 = "[0-9a-f][0-9a-f][0-9a-f][0-9a-f]:[0-9a-f]*:[0-9a-f:]+"
     domain = "(" label "[.])+[a-z]" label
   }
+  /\001/ { line = NR; reject("the list is not in UTF-8: save it as CSV in UTF-8"); exit }
   { sub(/^(\357\273\277)? */, "") }   # a byte order mark
   # A first line such as sep=; names the separator for Excel.
   NR == 1 && tolower($0) ~ /^"?sep=/ {
@@ -85,8 +67,8 @@ awk -v RS='\r\n|\r|\n' '
     count++
   }
   END {
-    if (!count) report("the list has no hosts")
+    if (!count && !failed) report("the list has no hosts")
     if (failed || !count) exit 1
     printf "%s", manifests
     report(hosts "Hosts: " count)
-  }' < "$work/text"
+  }'

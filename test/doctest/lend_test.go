@@ -61,25 +61,15 @@ func generateHosts(t *testing.T, list string) (hosts []string, printed string, f
 	return hosts, string(out), failure
 }
 
-func inUTF16(order binary.AppendByteOrder, text string) string {
+func inUTF16(text string) string {
 	var encoded []byte
 	for _, unit := range utf16.Encode([]rune(text)) {
-		encoded = order.AppendUint16(encoded, unit)
-	}
-	return string(encoded)
-}
-
-func inUTF32(order binary.AppendByteOrder, text string) string {
-	var encoded []byte
-	for _, character := range text {
-		encoded = order.AppendUint32(encoded, uint32(character))
+		encoded = binary.LittleEndian.AppendUint16(encoded, unit)
 	}
 	return string(encoded)
 }
 
 func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
-	// In UTF-16, Т and Ģ contain the byte of a quotation mark, and 上 contains that of a line break.
-	const withNotes = "pc-1\t192.0.2.1\tТест\r\npc-2\t192.0.2.2\tĢ 上海\r\n"
 	for name, list := range map[string]string{
 		"Notepad without a final newline": "pc-1 192.0.2.1\r\npc-2 192.0.2.2",
 		"a byte order mark":               "\ufeffpc-1,192.0.2.1\r\npc-2,192.0.2.2\r\n",
@@ -89,16 +79,11 @@ func TestLendingRecipeReadsListsAsPeopleSaveThem(t *testing.T) {
 		"line breaks in a cell":           "pc-1,192.0.2.1,\"24\"\"\n\ngateway 192.0.2.254\"\r\npc-2,192.0.2.2,\"a,\"\r\n",
 		"inch marks in unquoted cells":    "pc-1,192.0.2.1,24\"\npc-2,192.0.2.2,27\"\n",
 		"spaces, and a comma in a note":   "pc-1 192.0.2.1 Doe, Jo\npc-2 192.0.2.2\n",
-		"UTF-16":                          inUTF16(binary.LittleEndian, "\ufeff"+withNotes),
-		"big-endian UTF-16":               inUTF16(binary.BigEndian, "\ufeff"+withNotes),
-		"UTF-16 without a mark":           inUTF16(binary.LittleEndian, withNotes),
-		"big-endian without a mark":       inUTF16(binary.BigEndian, withNotes),
-		"UTF-32":                          inUTF32(binary.LittleEndian, "\ufeff"+withNotes),
-		"big-endian UTF-32":               inUTF32(binary.BigEndian, "\ufeff"+withNotes),
+		"notes in other scripts":          "pc-1\t192.0.2.1\tТест\r\npc-2\t192.0.2.2\tĢ 上海\r\n",
 		"only carriage returns":           "pc-1,192.0.2.1,a\rpc-2,192.0.2.2,b\r",
 		"sep=;":                           "sep=;\npc-1;192.0.2.1;Doe, Jo\npc-2;192.0.2.2\n",
 		"sep=, after a byte order mark":   "\ufeffsep=,\r\npc-1,192.0.2.1\r\npc-2,192.0.2.2\r\n",
-		"sep= and a tab in UTF-16":        inUTF16(binary.LittleEndian, "\ufeffsep=\t\r\n"+withNotes),
+		"sep= and a tab":                  "sep=\t\r\npc-1\t192.0.2.1\r\npc-2\t192.0.2.2\r\n",
 		"a quoted and padded SEP=;":       "\"SEP=;\";;\r\npc-1;192.0.2.1;\r\npc-2;192.0.2.2;\r\n",
 		"capitals, padding and a comment": "# name address\n  PC-1   192.0.2.1 \nPC-2 , 192.0.2.2\n",
 	} {
@@ -153,8 +138,8 @@ func TestLendingRecipeNamesAnInvalidLineAndGeneratesNothing(t *testing.T) {
 		"an unclosed quote":         {"pc-2,192.0.2.2,\"Room\n" + valid, "line 1: a cell starts with a quotation mark that is never closed"},
 		"a repeated name":           {valid + "PC-1,192.0.2.2", "line 2: an earlier line has"},
 		"a repeated address":        {valid + "pc-2,192.0.2.1", "line 2: an earlier line has"},
-		"truncated UTF-16":          {inUTF16(binary.LittleEndian, "\ufeff"+valid) + "p", "hosts.csv is not text in a single encoding"},
-		"UTF-16 appended to UTF-8":  {valid + inUTF16(binary.LittleEndian, "pc-2,192.0.2.2"), "hosts.csv is not text in a single encoding"},
+		"UTF-16":                    {inUTF16("\ufeff" + valid), "line 1: the list is not in UTF-8: save it as CSV in UTF-8"},
+		"UTF-16 appended to UTF-8":  {valid + inUTF16("pc-2,192.0.2.2"), "line 2: the list is not in UTF-8"},
 		"an unsupported separator":  {"sep=|\npc-1|192.0.2.1\n", `line 1: sep=\| does not name a supported separator`},
 		"a host in the line sep=":   {"sep=,pc-2,192.0.2.2\n" + valid, "line 1: .* does not name a supported separator"},
 		"a header after sep=":       {"sep=,\r\nname,address\r\n" + valid, `line 2: the second column must be an IP address`},

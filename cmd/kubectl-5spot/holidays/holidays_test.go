@@ -189,11 +189,12 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 
 func TestReadRejectsMalformedFiles(t *testing.T) {
 	for text, says := range map[string]string{
-		"":                        "not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download",
+		"":                        "not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar as UTF-8, or download",
 		"<!DOCTYPE html>\n<html>": "not an iCalendar file",
 		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART:2026":   "the file is truncated inside a \"VEVENT\": export or download it again",
 		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 has an unexpected \"END:VCALENDAR\": the file is incomplete, so export or download it again",
 		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 has an unexpected \"END:VCALENDAR\"",
+		"BEGIN:VCALENDAR\nSUMMARY:Bo\xbfe Cia\xb3o":     "line 2 is not valid UTF-8: save the file as UTF-8",
 		"BEGIN:VCALENDAR\nEND:\x1b[2J":                  `line 2 has an unexpected "END:\x1b[2J"`,
 	} {
 		_, err := Read([]byte(text), now, 1, nil)

@@ -26,7 +26,6 @@ import (
 	"unicode/utf8"
 
 	ics "github.com/arran4/golang-ical"
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 )
@@ -37,7 +36,7 @@ const maxLines = 500_000
 // maxTextLength is how many characters of a text property are kept for filters.
 const maxTextLength = 10_000
 
-var errNotICalendar = errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar, or download the .ics file instead of its web page")
+var errNotICalendar = errors.New("not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar as UTF-8, or download the .ics file instead of its web page")
 
 // component is a block from BEGIN to END, such as a VCALENDAR or a VEVENT.
 type component struct {
@@ -100,12 +99,8 @@ func unfoldLines(data []byte) iter.Seq2[int, []byte] {
 	}
 }
 
-// parseProperty parses a content line. A line that is not valid UTF-8 is decoded as Windows-1252.
+// parseProperty parses a content line.
 func parseProperty(line []byte) (p property, err error) {
-	if !utf8.Valid(line) {
-		line, _ = charmap.Windows1252.NewDecoder().Bytes(line) // Every byte can be decoded.
-	}
-
 	parsed, err := ics.FallbackParser(ics.LooseParser)(ics.ContentLine(line))
 	if err != nil {
 		return p, err
@@ -148,6 +143,8 @@ func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 		switch p, err := parseProperty(line); {
 		case number > maxLines:
 			return nil, fmt.Errorf("the file has more than %d lines: export only the holidays", maxLines)
+		case !utf8.Valid(line): // The check follows the unfolding, because a fold can split a character.
+			return nil, fmt.Errorf("line %d is not valid UTF-8: save the file as UTF-8", number)
 		case err != nil:
 			skip(fmt.Sprintf("line %d is skipped because it is not valid iCalendar syntax: %.40q", number, line))
 		case p.name == "BEGIN":

@@ -25,7 +25,6 @@ import (
 
 	ics "github.com/arran4/golang-ical"
 	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/yaml"
@@ -102,7 +101,7 @@ func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 		width := rapid.IntRange(1, 80).Draw(t, "bytes in a line")
 		end := rapid.SampledFrom([]string{"\n", "\r\n", "\r", "\r\r\n"}).Draw(t, "end of a line")
 		code := rapid.SampledFrom([]encoding.Encoding{
-			encoding.Nop, unicode.UTF8BOM, charmap.Windows1252, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
+			encoding.Nop, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM), unicode.UTF16(unicode.BigEndian, unicode.UseBOM),
 		}).Draw(t, "code")
 		text := &strings.Builder{}
 		for range rapid.IntRange(1, 3).Draw(t, "calendars") {

@@ -30,6 +30,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 	"k8s.io/cli-runtime/pkg/resource"
@@ -110,7 +111,7 @@ const maxDecodeErrorLength = 500
 // ReadObjects decodes the manifests that -f selects, and replaces lists with their items. Each Info holds an
 // *unstructured.Unstructured. It opens the files itself, because resource.Builder cannot limit their size.
 func ReadObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
-	builder := resource.NewLocalBuilder().Unstructured().Flatten()
+	var all []*resource.Info
 	for _, pattern := range splitFilenames(files) {
 		names, err := expandFilename(pattern)
 		if err != nil {
@@ -121,15 +122,28 @@ func ReadObjects(cmd *cobra.Command, files []string) ([]*resource.Info, error) {
 			if err != nil {
 				return nil, err
 			}
-			if bytes.Contains(data, []byte("\r---")) { // The decoder would silently drop all but the first document.
-				return nil, fmt.Errorf("%s has lines that end in CR alone: save it with LF or CRLF line endings", InputName(name))
+			infos, err := decodeObjects(data, InputName(name))
+			if err != nil {
+				return nil, err
 			}
-			// Windows tools write a byte order mark, and often UTF-16.
-			builder.Stream(transform.NewReader(bytes.NewReader(data), unicode.BOMOverride(unicode.UTF8.NewDecoder())), InputName(name))
+			all = append(all, infos...)
 		}
 	}
+	return all, nil
+}
 
-	infos, err := builder.Do().Infos()
+// decodeObjects decodes the manifests of one input.
+func decodeObjects(data []byte, name string) ([]*resource.Info, error) {
+	// Windows tools write a byte order mark, and often UTF-16.
+	text, _, err := transform.Bytes(transform.Chain(unicode.BOMOverride(transform.Nop), encoding.UTF8Validator), data)
+	if err != nil {
+		return nil, fmt.Errorf("%s is not valid UTF-8: save it as UTF-8", name)
+	}
+	if bytes.Contains(text, []byte("\r---")) { // The decoder would silently drop all but the first document.
+		return nil, fmt.Errorf("%s has lines that end in CR alone: save it with LF or CRLF line endings", name)
+	}
+
+	infos, err := resource.NewLocalBuilder().Unstructured().Flatten().Stream(bytes.NewReader(text), name).Do().Infos()
 	switch {
 	case err == nil:
 	case unquotedMetadataError.MatchString(err.Error()):

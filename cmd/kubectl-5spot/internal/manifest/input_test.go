@@ -49,6 +49,8 @@ func TestReadObjectsAcceptsTheInputsOfKubectl(t *testing.T) {
 		filepath.Join(dir, "missing"):                            "does not exist",
 		t.TempDir():                                              "has no manifests",
 		plugintest.WriteFile(t, "a: b\r---\rc: d"):               "save it with LF or CRLF",
+		plugintest.WriteFile(t, "a: B\xfcro"):                    "written.yaml is not valid UTF-8",
+		plugintest.WriteFile(t, "\ufeffa: B\xfcro"):              "written.yaml is not valid UTF-8",
 		server.URL + "/missing":                                  "404 Not Found",
 		plugintest.WriteFile(t, "a: "+strings.Repeat("b", 5000)): "b [truncated]",
 	} {
