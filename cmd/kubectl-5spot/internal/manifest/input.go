@@ -18,6 +18,7 @@ package manifest
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -30,6 +31,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	yaml "go.yaml.in/yaml/v2"
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
@@ -146,12 +148,39 @@ func decodeObjects(data []byte, name string) ([]*resource.Info, error) {
 	infos, err := resource.NewLocalBuilder().Unstructured().Flatten().Stream(bytes.NewReader(text), name).Do().Infos()
 	switch {
 	case err == nil:
+	case strings.HasPrefix(err.Error(), "error parsing "):
+		err = cmp.Or(findSyntaxError(text, name), err)
 	case unquotedMetadataError.MatchString(err.Error()):
 		err = fmt.Errorf("%w: put the value in quotes", err)
 	case len(err.Error()) > maxDecodeErrorLength:
 		err = fmt.Errorf("%.*s [truncated]", maxDecodeErrorLength, err.Error())
 	}
 	return infos, err
+}
+
+// findSyntaxError returns the first YAML error with its line in the file, or nil. kubectl's decoder counts lines from the
+// start of each document.
+func findSyntaxError(text []byte, name string) error {
+	decoder := yaml.NewDecoder(bytes.NewReader(text))
+	for {
+		var document any
+		switch err := decoder.Decode(&document); {
+		case errors.Is(err, io.EOF):
+			return nil
+		case err != nil:
+			return fmt.Errorf("%s is not valid YAML in UTF-8: %.*s", name, maxDecodeErrorLength, describeSyntaxError(text, err))
+		}
+	}
+}
+
+// describeSyntaxError returns the message of the YAML library, which omits the number of the first line.
+func describeSyntaxError(text []byte, err error) string {
+	message := strings.TrimPrefix(err.Error(), "yaml: ")
+	firstLine, _, _ := bytes.Cut(text, []byte("\n"))
+	if !strings.HasPrefix(message, "line ") && yaml.Unmarshal(firstLine, new(any)) != nil {
+		return "line 1: " + message
+	}
+	return message
 }
 
 // splitFilenames splits the values of -f at commas, as kubectl does. It keeps a value whole if it matches a file, or

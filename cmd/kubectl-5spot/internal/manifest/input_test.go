@@ -74,3 +74,12 @@ func TestReadObjectsSplitsAtCommasUnlessTheFileExists(t *testing.T) {
 	}
 	g.Expect(ReadObjects(cmd, []string{"a.yaml,c.yaml"})).Error().To(MatchError(`the path "c.yaml" does not exist`))
 }
+
+func TestReadObjectsNamesTheFileAndItsLineForInvalidYAML(t *testing.T) {
+	const valid = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\n"
+	for line, text := range map[string]string{"11": valid + valid + "apiVersion: v1\nmetadata:\n\tname: b\n", "1": "```yaml\n" + valid} {
+		file := plugintest.WriteFile(t, text)
+		_, err := ReadObjects(&cobra.Command{}, []string{file})
+		NewWithT(t).Expect(err).To(MatchError(HavePrefix(file + " is not valid YAML in UTF-8: line " + line + ": ")))
+	}
+}
