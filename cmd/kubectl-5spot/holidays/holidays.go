@@ -61,10 +61,9 @@ type Options struct {
 
 // Holidays holds the current and future holidays of a calendar.
 type Holidays struct {
-	// Notes lists the events and lines that were skipped, with the reason for each, and warnings about events that
-	// may not be holidays.
+	// Notes lists the events that were skipped, with the reason for each, and warnings.
 	Notes []string
-	// Skipped is the number of events and lines that could not be imported. It excludes events that were filtered out.
+	// Skipped is the number of events that are too short to import. It excludes events that were filtered out.
 	Skipped int
 	// spans are in the order of the manifest.
 	spans []span
@@ -97,7 +96,7 @@ func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
 	if im.exceedsLimits() {
 		return nil, errTooManyOccurrences
 	}
-	if err := im.finishNotes(); err != nil {
+	if err := cmp.Or(im.finishNotes(), im.checkReadable()); err != nil {
 		return nil, err
 	}
 	if z := cmp.Or(im.target, im.eventZone); z != nil {

@@ -152,11 +152,23 @@ func TestReadUsesCalendarTimezone(t *testing.T) {
 	}
 }
 
-func TestReadReportsSkippedEvents(t *testing.T) {
+func TestReadSkipsShortEventsWithANote(t *testing.T) {
+	for line, told := range map[string]string{
+		"DTSTART:20270501T140000":                "line 2 (Fair) is skipped: the event at 14:00 has no duration",
+		"DTSTART:20270501T000000\nDURATION:PT4H": "line 2 (Fair) is skipped: the event lasts from 00:00 to 04:00",
+	} {
+		g := NewWithT(t)
+		found, err := Read(calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225"), now, 1, nil)
+		g.Expect(err).NotTo(HaveOccurred())
+		g.Expect(found.Notes).To(ConsistOf(HavePrefix(told)))
+		g.Expect(texts(found)).To(Equal([]string{"261225-261225 Christmas"}))
+	}
+}
+
+func TestReadFailsForAnUnreadableEventUnlessItIsLeftOut(t *testing.T) {
 	const date = "DTSTART;VALUE=DATE:20270501"
 	for line, told := range map[string]string{
-		"DTSTART:20270501T140000":                                    "line 2 (Fair) is skipped: the event at 14:00 has no duration",
-		"DTSTART:20270501T000000\nDURATION:PT4H":                     "the event lasts from 00:00 to 04:00",
+		"DESCRIPTION:folded\n and\nbroken\n" + date:                  `line 6 is not valid iCalendar syntax: "broken"`,
 		"DTSTART;VALUE=DATE:2027-05-01":                              `invalid DTSTART: "2027-05-01" is not a valid date: use a format such as 20261225`,
 		"DTEND;VALUE=DATE:20270501":                                  "the event must have exactly one DTSTART",
 		date + "\n" + date:                                           "the event must have exactly one DTSTART",
@@ -171,20 +183,15 @@ func TestReadReportsSkippedEvents(t *testing.T) {
 	} {
 		t.Run(line, func(t *testing.T) {
 			g := NewWithT(t)
-			found, err := Read(calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225"), now, 1, nil)
+			data := calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225")
+			_, err := Read(data, now, 1, nil)
+			g.Expect(err).To(MatchError(And(ContainSubstring("--without NAME:\n  line 2 (Fair): "), ContainSubstring(told))))
+
+			found, err := Read(data, now, 1, []string{"Fair"})
 			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(found.Notes).To(ConsistOf(And(HavePrefix("line 2 (Fair) is skipped: "), ContainSubstring(told))))
 			g.Expect(texts(found)).To(Equal([]string{"261225-261225 Christmas"}))
 		})
 	}
-
-	t.Run("a malformed line", func(t *testing.T) {
-		g := NewWithT(t)
-		found, err := Read(calendar("DESCRIPTION:folded", " and", "broken", date), now, 1, nil)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(found.Notes).To(Equal([]string{`line 5 is skipped because it is not valid iCalendar syntax: "broken"`}))
-		g.Expect(found.spans).To(HaveLen(1))
-	})
 }
 
 func TestReadRejectsMalformedFiles(t *testing.T) {
@@ -195,6 +202,7 @@ func TestReadRejectsMalformedFiles(t *testing.T) {
 		"BEGIN:VCALENDAR\nBEGIN:VEVENT\nEND:VCALENDAR":  "line 3 has an unexpected \"END:VCALENDAR\": the file is incomplete, so export or download it again",
 		"BEGIN:VCALENDAR\nEND:VCALENDAR\nEND:VCALENDAR": "line 3 has an unexpected \"END:VCALENDAR\"",
 		"BEGIN:VCALENDAR\nSUMMARY:Bo\xbfe Cia\xb3o":     "line 2 is not valid UTF-8: save the file as UTF-8",
+		"BEGIN:VCALENDAR\nbroken":                       `line 2 is not valid iCalendar syntax: "broken"`,
 		"BEGIN:VCALENDAR\nEND:\x1b[2J":                  `line 2 has an unexpected "END:\x1b[2J"`,
 	} {
 		_, err := Read([]byte(text), now, 1, nil)

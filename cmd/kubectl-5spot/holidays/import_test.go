@@ -160,9 +160,12 @@ func TestImportBoundsLargeCalendars(t *testing.T) {
 	g.Expect(found.spans).To(HaveLen(1))
 	g.Expect(found.spans[0].name).To(And(HavePrefix("event 0, event 1, "), HaveLen(maxNameLength)))
 
-	found, err = Read(events(3000, "DTSTART:never"), now, 1, nil)
+	found, err = Read(events(3000, "DTSTART:20270501T090000"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(found.Notes[maxSkippedNotes:]).To(ConsistOf("2900 more events or lines are skipped"))
+	g.Expect(found.Notes[maxSkippedNotes:]).To(ConsistOf("2900 more events are skipped"))
+
+	_, err = Read(events(3000, "DTSTART:never"), now, 1, nil)
+	g.Expect(err).To(MatchError(HaveSuffix("\n  and 2980 more")))
 
 	// Searching each of these rules up to the year 9999 would exceed maxWork.
 	found, err = Read(events(100, "DTSTART:20200101\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"), now, 1, nil)

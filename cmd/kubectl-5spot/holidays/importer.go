@@ -29,9 +29,14 @@ import (
 const (
 	// maxSpans limits the memory for upcoming occurrences.
 	maxSpans = 200_000
-	// maxSkippedNotes limits how many skipped events and lines are listed.
+	// maxSkippedNotes limits how many skipped events are listed.
 	maxSkippedNotes = 100
+	// maxListed limits how many events or labels an error lists.
+	maxListed = 20
 )
+
+// shortEventError describes an event that is valid, but too short for a day off.
+type shortEventError struct{ error }
 
 // importer holds the state of one call to Import.
 type importer struct {
@@ -53,12 +58,33 @@ type importer struct {
 	// reused a UID by mistake.
 	renamed  []string
 	upcoming []upcomingEvent
+	// unreadable describes each selected event that cannot be read.
+	unreadable []string
 }
 
-func (im *importer) skip(note string) {
-	if im.Skipped++; im.Skipped <= maxSkippedNotes {
-		im.Notes = append(im.Notes, shorten(printable(note), maxNoteLength))
+// reject records why a selected event is not imported.
+func (im *importer) reject(e *event, err error) {
+	describe := func(outcome string) string {
+		return shorten(printable(fmt.Sprintf("line %d (%s)%s: %v", e.line, e.name, outcome, err)), maxNoteLength)
 	}
+
+	if !errors.As(err, &shortEventError{}) {
+		im.unreadable = append(im.unreadable, describe(""))
+		return
+	}
+
+	im.Skipped++
+	if im.Skipped <= maxSkippedNotes {
+		im.Notes = append(im.Notes, describe(" is skipped"))
+	}
+}
+
+// checkReadable returns an error if a selected event cannot be read, because it may be a day off.
+func (im *importer) checkReadable() error {
+	if len(im.unreadable) == 0 {
+		return nil
+	}
+	return fmt.Errorf("some events cannot be read: correct them, or leave them out with %s NAME:%s", withoutFlag, indentedList(im.unreadable))
 }
 
 // appendSpans appends to a list until the import exceeds maxSpans.
@@ -75,7 +101,7 @@ func (im *importer) exceedsLimits() bool {
 
 // readEvents returns the events of all calendars in a file.
 func (im *importer) readEvents(data []byte) ([]*event, error) {
-	calendars, err := parseCalendars(data, im.skip)
+	calendars, err := parseCalendars(data)
 	if err != nil {
 		return nil, err
 	}
@@ -114,7 +140,7 @@ func (im *importer) importEvents(events []*event) {
 
 	im.filters.preferNames(events)
 	for _, e := range events {
-		l, err := e.labels(), failures[e]
+		l, err := e.labels(), cmp.Or(e.syntaxErr, failures[e])
 		imported, mapping := im.filters.apply(e.name, l)
 		isWorkday := err == nil && l.match(makeUpWorkday)
 		if isWorkday {
@@ -134,7 +160,7 @@ func (im *importer) importEvents(events []*event) {
 			im.upcoming = append(im.upcoming, upcomingEvent{name: e.name, labels: l, imported: imported, dayOff: dayOff})
 		}
 		if imported && err != nil {
-			im.skip(fmt.Sprintf("line %d (%s) is skipped: %v", e.line, e.name, err))
+			im.reject(e, err)
 		}
 	}
 }
@@ -153,9 +179,10 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 			continue
 		case s.isWholeDays():
 		case s.end.Equal(s.from):
-			return fmt.Errorf("the event at %s has no duration: give it an end, or make it an all-day event", s.from.Format(timeOfDayLayout))
+			return shortEventError{fmt.Errorf("the event at %s has no duration: give it an end, or make it an all-day event", s.from.Format(timeOfDayLayout))}
 		case s.end.Sub(s.from) < day && !s.active && !im.options.ShortEvents:
-			return fmt.Errorf("the event lasts from %s to %s, less than a day: to include it, add --short-events", s.from.Format(timeOfDayLayout), s.end.Format(timeOfDayLayout))
+			return shortEventError{fmt.Errorf("the event lasts from %s to %s, less than a day: to include it, add --short-events",
+				s.from.Format(timeOfDayLayout), s.end.Format(timeOfDayLayout))}
 		default:
 			if s, err = im.convertTimes(e, s); err != nil {
 				return err
@@ -221,7 +248,7 @@ func (im *importer) finishSpans() {
 // finishNotes adds the notes that concern the whole file.
 func (im *importer) finishNotes() error {
 	if im.Skipped > maxSkippedNotes {
-		im.Notes = append(im.Notes, fmt.Sprintf("%d more events or lines are skipped", im.Skipped-maxSkippedNotes))
+		im.Notes = append(im.Notes, fmt.Sprintf("%d more events are skipped", im.Skipped-maxSkippedNotes))
 	}
 
 	filtered, err := im.filters.report(im.upcoming)

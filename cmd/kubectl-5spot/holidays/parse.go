@@ -18,6 +18,7 @@ package holidays
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"iter"
@@ -45,6 +46,8 @@ type component struct {
 	line       int
 	properties []property
 	children   []*component
+	// syntaxErr describes the first line of an event that cannot be parsed. It matters only if the event is imported.
+	syntaxErr error
 }
 
 // property is a content line, with the parameters that affect dates.
@@ -123,10 +126,9 @@ func parseProperty(line []byte) (p property, err error) {
 	return p, nil
 }
 
-// parseCalendars returns the calendars in a file, and calls skip with a note for each malformed line. It does not
-// use the iCalendar library's file parser, which stops after the first calendar and reports wrong line numbers after
-// folded lines.
-func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
+// parseCalendars returns the calendars in a file. It does not use the iCalendar library's file parser, which stops after
+// the first calendar and reports wrong line numbers after folded lines.
+func parseCalendars(data []byte) ([]*component, error) {
 	data, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), data)
 	if err != nil {
 		return nil, err
@@ -146,7 +148,12 @@ func parseCalendars(data []byte, skip func(note string)) ([]*component, error) {
 		case !utf8.Valid(line): // The check follows the unfolding, because a fold can split a character.
 			return nil, fmt.Errorf("line %d is not valid UTF-8: save the file as UTF-8", number)
 		case err != nil:
-			skip(fmt.Sprintf("line %d is skipped because it is not valid iCalendar syntax: %.40q", number, line))
+			err = fmt.Errorf("line %d is not valid iCalendar syntax: %.40q", number, line)
+			event := slices.IndexFunc(open, func(c *component) bool { return c.kind == "VEVENT" })
+			if event < 0 {
+				return nil, fmt.Errorf("%w: correct or delete that line", err)
+			}
+			open[event].syntaxErr = cmp.Or(open[event].syntaxErr, err)
 		case p.name == "BEGIN":
 			child := &component{kind: strings.ToUpper(p.value), line: number}
 			switch child.kind {

@@ -17,6 +17,7 @@ limitations under the License.
 package holidays
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"unicode"
@@ -51,6 +52,14 @@ func shorten(text string, limit int) string {
 // listNames returns the distinct names in alphabetical order, shortened for a note.
 func listNames(names []string) string {
 	return shorten(strings.Join(slices.Compact(slices.Sorted(slices.Values(names))), ", "), maxNoteLength)
+}
+
+// indentedList returns the first items, each on a new line.
+func indentedList(items []string) string {
+	if len(items) > maxListed {
+		items = append(items[:maxListed:maxListed], fmt.Sprintf("and %d more", len(items)-maxListed))
+	}
+	return "\n  " + strings.Join(items, "\n  ")
 }
 
 var plainPunctuation = strings.NewReplacer("’", "'", "‘", "'", "ʼ", "'", "“", `"`, "”", `"`, "–", "-", "—", "-", "‐", "-")

@@ -49,12 +49,12 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Long: "Print a SharedSchedule with an inactive exception for each holiday in an iCalendar (.ics) file.\n" +
 			"Review and apply it, then add its name to exceptionsFrom in your schedules. Applying it replaces\n" +
 			"all exceptions of that SharedSchedule, so keep your own exceptions in a separate one.\n\n" +
-			"Use - as FILE to read standard input. Past events are omitted. Events that are invalid or shorter\n" +
-			"than a day are skipped and reported on standard error.\n\n" +
+			"Use - as FILE to read standard input. Past events are omitted. Events that are shorter than a day are\n" +
+			"skipped and reported on standard error. An event that cannot be read is an error, unless a filter leaves it out.\n\n" +
 			"Filters search the name, description and categories of an event, ignore case, and can be repeated.\n" +
 			"To search one field, begin the text with name:, description: or category:. A filter that matches\n" +
 			"nothing is an error.\n\n" +
-			"Hourly or more frequent rules and non-Gregorian calendars are skipped. A file can have at most\n" +
+			"Hourly or more frequent rules and non-Gregorian calendars cannot be read. A file can have at most\n" +
 			"10 MiB, 500,000 lines and 200,000 upcoming occurrences.",
 		Example: `  # Write the manifest to a file, so that you can review it before applying it
   kubectl 5spot holidays public.ics --name public-holidays --without Observance > holidays.yaml
@@ -82,7 +82,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	flags.StringArrayVar(&o.EarlyClose, "early-close", nil, "Make matching days inactive only from the given time: `text=HH:MM`")
 	flags.BoolVar(&o.ShortEvents, "short-events", false, "Also import events that last less than a day")
 	flags.StringVar(&o.Timezone, "timezone", "", "Time zone to convert times to; defaults to the zone of the calendar or of its events")
-	flags.BoolVar(&o.strict, "strict", false, "Fail if an event or a line cannot be imported")
+	flags.BoolVar(&o.strict, "strict", false, "Fail if an event is skipped because it is shorter than a day")
 	o.output = cli.AddOutputFlag(cmd, "yaml")
 	return cmd
 }
@@ -107,7 +107,7 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 	}
 
 	if o.strict && found.Skipped > 0 {
-		return fmt.Errorf("%s: some events or lines were skipped: correct them, exclude them with --without, or omit --strict", manifest.InputName(file))
+		return fmt.Errorf("%s: some events were skipped: add --short-events, exclude them with --without, or omit --strict", manifest.InputName(file))
 	}
 
 	document, err := found.Manifest(o.name, namespace)

@@ -41,6 +41,6 @@ func TestHolidaysStrictFailsIfAnEventIsSkipped(t *testing.T) {
 	g := NewWithT(t)
 	file := plugintest.WriteFile(t, "BEGIN:VCALENDAR\nBEGIN:VEVENT\nSUMMARY:Party\nDTSTART:20200716T140000\nDURATION:PT4H\nRRULE:FREQ=YEARLY\nEND:VEVENT\nEND:VCALENDAR\n")
 	_, err := plugin.ExecuteOffline(t, "holidays", file, "--strict")
-	g.Expect(err).To(MatchError(ContainSubstring("some events or lines were skipped")))
+	g.Expect(err).To(MatchError(ContainSubstring("some events were skipped")))
 	g.Expect(plugin.ExecuteOffline(t, "holidays", file, "--strict", "--short-events", "-o", "json")).To(ContainSubstring(`"end": "18:00"`))
 }
