@@ -96,7 +96,7 @@ func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
 	if im.exceedsLimits() {
 		return nil, errTooManyOccurrences
 	}
-	if err := cmp.Or(im.finishNotes(), im.checkReadable()); err != nil {
+	if err := cmp.Or(im.finishNotes(), im.checkReadable(), im.checkTimezone()); err != nil {
 		return nil, err
 	}
 	if z := cmp.Or(im.target, im.eventZone); z != nil {
@@ -119,6 +119,9 @@ func newImporter(now time.Time, options Options) (im *importer, err error) {
 	if options.Timezone != "" {
 		if im.target, err = loadZone(options.Timezone); err != nil {
 			return nil, fmt.Errorf("--timezone: %w", err)
+		}
+		if im.target.name == utc.name { // A list in UTC counts as one without a zone, because that is the default.
+			im.target.name = "Etc/UTC"
 		}
 	}
 
@@ -200,9 +203,9 @@ func (h *Holidays) Summary() []string {
 	switch {
 	case !slices.ContainsFunc(h.spans, func(s span) bool { return !s.isWholeDays() }):
 	case h.timezone == "":
-		lines = append(lines, "Warning: the exceptions have times but no known time zone, so keepTimezone would read them as UTC: name their zone with --timezone")
+		lines = append(lines, "Times are in the time zone of each schedule that imports them. If they belong to one zone, name it with --timezone.")
 	default:
-		lines = append(lines, fmt.Sprintf("Times are in %s. For a schedule in another time zone, use --timezone, or set keepTimezone in exceptionsFrom.", h.timezone))
+		lines = append(lines, fmt.Sprintf("Times are in %s.", h.timezone))
 	}
 	return lines
 }

@@ -185,7 +185,7 @@ func TestImportWarnsIfARevisionHasAnotherName(t *testing.T) {
 	g.Expect(found.Notes).To(ConsistOf(HaveSuffix("give each its own UID: Easter")))
 }
 
-func TestImportKeepsTheCalendarTimezoneOrWarns(t *testing.T) {
+func TestImportKeepsTheCalendarTimezone(t *testing.T) {
 	const newYork, allDay = "America/New_York", "DTSTART:20271126"
 	definition := func(tzid string) string { return "BEGIN:VTIMEZONE\nTZID:" + tzid + "\nEND:VTIMEZONE\n" }
 	for _, row := range []struct{ name, header, lines, flag, want string }{
@@ -205,10 +205,25 @@ func TestImportKeepsTheCalendarTimezoneOrWarns(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(texts(found)).To(ContainElement("271126T1300-271127T0000 Early Close"))
 			if row.want == "" {
-				g.Expect(found.Summary()).To(ContainElement(MatchRegexp("^Warning: .* --timezone$")))
+				g.Expect(found.Summary()).To(ContainElement(HaveSuffix("name it with --timezone.")))
 				return
 			}
 			g.Expect(found.Manifest("a", "")).To(ContainSubstring("timezone: %q", row.want))
 		})
 	}
+}
+
+func TestImportNeedsATimezoneForTimesInUTC(t *testing.T) {
+	g := NewWithT(t)
+	thursdayInTokyo := calendar("DTSTART:20270210T150000Z", "DTEND:20270211T150000Z")
+	_, err := Import(thursdayInTokyo, now, Options{Years: 1})
+	g.Expect(err).To(MatchError(ContainSubstring("add --timezone")))
+
+	found, err := Import(thursdayInTokyo, now, Options{Years: 1, Timezone: "Asia/Tokyo"})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(texts(found)).To(HaveExactElements("270211-270211"))
+
+	found, err = Import(thursdayInTokyo, now, Options{Years: 1, Timezone: "UTC"})
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(found.Manifest("a", "")).To(ContainSubstring(`timezone: "Etc/UTC"`))
 }

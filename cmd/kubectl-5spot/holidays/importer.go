@@ -87,6 +87,15 @@ func (im *importer) checkReadable() error {
 	return fmt.Errorf("some events cannot be read: correct them, or leave them out with %s NAME:%s", withoutFlag, indentedList(im.unreadable))
 }
 
+// checkTimezone returns an error if times were converted to a zone that the manifest cannot name. A day off that is written
+// as two times in UTC would otherwise move by the offset of each schedule.
+func (im *importer) checkTimezone() error {
+	if im.options.Timezone != "" || im.target == nil || im.target.isRegional() {
+		return nil
+	}
+	return errors.New("the calendar has times, but names no regional time zone for them: add --timezone with the zone of the holidays, such as Europe/Berlin")
+}
+
 // appendSpans appends to a list until the import exceeds maxSpans.
 func (im *importer) appendSpans(list []span, spans ...span) []span {
 	if im.spanCount += len(spans); im.exceedsLimits() {
