@@ -25,15 +25,16 @@ import (
 	"time"
 )
 
-// labels holds the normalized text of an event that filters search.
-type labels struct {
-	name, description            string
-	categories, descriptionMarks []string
+// eventTexts holds the normalized text of an event that filters search.
+type eventTexts struct {
+	name, description string
+	categories        []string
+	// label is the result of [labelOf].
+	label string
 }
 
-func (e *event) labels() labels {
-	l := labels{name: normalize(cmp.Or(e.first("SUMMARY").value, e.name)), description: normalize(e.first("DESCRIPTION").value)}
-	l.descriptionMarks = descriptionMarks(e.first("DESCRIPTION").value)
+func (e *event) texts() eventTexts {
+	l := eventTexts{name: normalize(cmp.Or(e.first("SUMMARY").value, e.name)), description: normalize(e.first("DESCRIPTION").value)}
 	for _, p := range e.all("CATEGORIES", "X-APPLE-SPECIAL-DAY") {
 		for category := range strings.SplitSeq(p.value, ",") {
 			if category = normalize(category); category != "" {
@@ -41,12 +42,14 @@ func (e *event) labels() labels {
 			}
 		}
 	}
+
+	l.label = labelOf(l.name, l.categories, e.first("DESCRIPTION").value)
 	return l
 }
 
-// match reports whether the labels contain a normalized pattern. A prefix such as "name:" limits the search to one
-// field. After "category:", a whole category must match.
-func (l labels) match(pattern string) bool {
+// match reports whether the texts contain a normalized pattern. A prefix such as "name:" limits the search to one
+// field. After "category:" or "label:", the whole category or label must match.
+func (l eventTexts) match(pattern string) bool {
 	field, text, hasPrefix := strings.Cut(pattern, ":")
 	switch text = strings.TrimSpace(text); {
 	case hasPrefix && field == "name":
@@ -55,6 +58,8 @@ func (l labels) match(pattern string) bool {
 		return strings.Contains(l.description, text)
 	case hasPrefix && field == "category":
 		return slices.Contains(l.categories, text)
+	case hasPrefix && field == "label":
+		return l.label == text
 	}
 
 	contains := func(label string) bool { return strings.Contains(label, pattern) }
@@ -99,6 +104,9 @@ func parseFilters(o Options) (all filters, err error) {
 	return all, nil
 }
 
+// matchesAll reports whether the filter has no text, as in --active "".
+func (f *filter) matchesAll() bool { return f.pattern == "" }
+
 // parseHours moves the hours of --active and --early-close from the text to start and end.
 func (f *filter) parseHours() error {
 	text, hours, hasHours := strings.Cut(f.text, "=")
@@ -131,15 +139,15 @@ func parseTimeOfDay(text string) (time.Duration, bool) {
 // another, so --without "Christmas Eve" could otherwise remove Christmas Day.
 func (all filters) preferNames(events []*event) {
 	for _, f := range all {
-		if f.flag == withoutFlag && slices.ContainsFunc(events, func(e *event) bool { return e.labels().match("name:" + f.pattern) }) {
+		if f.flag == withoutFlag && slices.ContainsFunc(events, func(e *event) bool { return e.texts().match("name:" + f.pattern) }) {
 			f.pattern = "name:" + f.pattern
 		}
 	}
 }
 
 // apply reports whether an event is imported, and returns the first --active or --early-close that matches it. An
-// event with such a mapping does not have to match --only.
-func (all filters) apply(name string, l labels) (imported bool, mapping *filter) {
+// event with such a mapping does not have to match --only, unless the mapping applies to all events.
+func (all filters) apply(name string, l eventTexts) (imported bool, mapping *filter) {
 	hasOnly, included, excluded := false, false, false
 	for _, f := range all {
 		hasOnly = hasOnly || f.flag == onlyFlag
@@ -153,7 +161,8 @@ func (all filters) apply(name string, l labels) (imported bool, mapping *filter)
 		case withoutFlag:
 			excluded = true
 		default:
-			included, mapping = true, cmp.Or(mapping, f)
+			included = included || !f.matchesAll()
+			mapping = cmp.Or(mapping, f)
 		}
 	}
 	return !excluded && (included || !hasOnly), mapping
@@ -173,7 +182,7 @@ func (all filters) report(events []upcomingEvent) (notes []string, err error) {
 
 	var skipped []string
 	for _, e := range events {
-		if !e.imported && !slices.ContainsFunc(all, func(f *filter) bool { return f.flag == withoutFlag && e.labels.match(f.pattern) }) {
+		if !e.imported && !slices.ContainsFunc(all, func(f *filter) bool { return f.flag == withoutFlag && e.texts.match(f.pattern) }) {
 			skipped = append(skipped, e.name)
 		}
 	}

@@ -47,7 +47,7 @@ const (
 type Options struct {
 	// Years is the number of years to include after the current year, from 0 to 100.
 	Years int
-	// Only and Without include and exclude events by their name, description or category.
+	// Only and Without include and exclude events by their name, description, category or label.
 	Only, Without []string
 	// Active selects events that make the schedule active, as TEXT or TEXT=HH:MM-HH:MM.
 	Active []string
@@ -57,6 +57,8 @@ type Options struct {
 	ShortEvents bool
 	// Timezone is the time zone of the result. It defaults to the time zone of the calendar, or else of its events.
 	Timezone string
+	// Command is the command line that has these options. An error can suggest it with a further flag.
+	Command string
 }
 
 // Holidays holds the current and future holidays of a calendar.
@@ -96,7 +98,7 @@ func Import(data []byte, now time.Time, options Options) (*Holidays, error) {
 	if im.exceedsLimits() {
 		return nil, errTooManyOccurrences
 	}
-	if err := cmp.Or(im.finishNotes(), im.checkReadable(), im.checkTimezone()); err != nil {
+	if err := cmp.Or(im.finishNotes(), im.checkLabels(), im.checkReadable(), im.checkTimezone()); err != nil {
 		return nil, err
 	}
 	if z := cmp.Or(im.target, im.eventZone); z != nil {

@@ -31,13 +31,12 @@ func TestImportSampleCalendars(t *testing.T) {
 		want    string
 		notes   []string
 	}{
-		{"observances", Options{}, "270101-270101 New Year’s Day; 270415-270415 Tax Day; 270531-270531 Memorial Day", []string{`add --without "description:observance": Tax Day`}},
 		{"observances", Options{Without: []string{"Observance", "New Year's Day"}}, "270531-270531 Memorial Day", []string{"skips Tax Day", "skips New Year’s Day"}},
 		{"observances", Options{Only: []string{"public holiday"}}, "270101-270101 New Year’s Day; 270531-270531 Memorial Day", []string{"--only skips Tax Day"}},
-		{"make-up-workday", Options{}, "271001-271007 国庆节（休）; 271008-271008 寒露", []string{`add --only "work-holiday": 寒露`, `add --active "category:alternate-workday=09:00-18:00"`}},
+		{"make-up-workday", Options{Only: []string{""}}, "271001-271007 国庆节（休）; 271008-271008 寒露", []string{`add --active category:alternate-workday=09:00-18:00`}},
 		{"make-up-workday", Options{Only: []string{"work-holiday"}, Active: []string{"category:alternate-workday=09:00-18:00"}},
 			"271001-271007 国庆节（休）; 271009T0900-271009T1800 active 国庆节（班）", []string{"--only skips 寒露"}},
-		{"early-close", Options{Only: []string{"category:US"}}, "271125-271125 Thanksgiving; 271126-271126 Market closes at 13:00", []string{"--only skips", `add --early-close "category:early close=HH:MM"`}},
+		{"early-close", Options{Only: []string{"category:US"}}, "271125-271125 Thanksgiving; 271126-271126 Market closes at 13:00", []string{"--only skips"}},
 		{"early-close", Options{Only: []string{"category:US"}, EarlyClose: []string{"Early Close=13:00"}}, "271125-271125 Thanksgiving; 271126T1300-271127T0000 Market closes at 13:00", []string{"--only skips"}},
 		{"moved-occurrence", Options{}, "270702-270702 Summer Friday; 270708-270708 Summer Friday (moved); 270716-270716 Summer Friday", nil},
 		{"timed-shutdown", Options{Years: 2, Timezone: "Europe/London"}, "270101-270101 New Year; 271223T1100-280103T0700 Year-end shutdown", nil},

@@ -23,6 +23,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 )
 
@@ -87,6 +88,15 @@ func (im *importer) checkReadable() error {
 	return fmt.Errorf("some events cannot be read: correct them, or leave them out with %s NAME:%s", withoutFlag, indentedList(im.unreadable))
 }
 
+// checkLabels returns an error if the user has to choose among the events. --without does not suffice, because the rest
+// can still mix national and regional holidays.
+func (im *importer) checkLabels() error {
+	if len(im.options.Only) > 0 {
+		return nil
+	}
+	return checkOneLabel(im.upcoming, im.options.Command)
+}
+
 // checkTimezone returns an error if times were converted to a zone that the manifest cannot name. A day off that is written
 // as two times in UTC would otherwise move by the offset of each schedule.
 func (im *importer) checkTimezone() error {
@@ -149,7 +159,7 @@ func (im *importer) importEvents(events []*event) {
 
 	im.filters.preferNames(events)
 	for _, e := range events {
-		l, err := e.labels(), cmp.Or(e.syntaxErr, failures[e])
+		l, err := e.texts(), cmp.Or(e.syntaxErr, failures[e])
 		imported, mapping := im.filters.apply(e.name, l)
 		isWorkday := err == nil && l.match(makeUpWorkday)
 		if isWorkday {
@@ -165,8 +175,8 @@ func (im *importer) importEvents(events []*event) {
 			err = im.addOccurrences(e, upcoming[e], mapping)
 		}
 		if len(upcoming[e]) > 0 {
-			dayOff := imported && err == nil && mapping == nil && !isWorkday
-			im.upcoming = append(im.upcoming, upcomingEvent{name: e.name, labels: l, imported: imported, dayOff: dayOff})
+			holiday := imported && err == nil && !isWorkday && (mapping == nil || mapping.matchesAll())
+			im.upcoming = append(im.upcoming, upcomingEvent{name: e.name, texts: l, imported: imported, holiday: holiday})
 		}
 		if imported && err != nil {
 			im.reject(e, err)
@@ -266,13 +276,12 @@ func (im *importer) finishNotes() error {
 	}
 
 	im.Notes = append(im.Notes, filtered...)
-	im.Notes = append(im.Notes, markWarnings(im.upcoming, len(im.options.Only) > 0)...)
 	if len(im.renamed) > 0 {
 		im.Notes = append(im.Notes, "Warning: events are replaced by a differently named revision; if they are separate events, give each its own UID: "+listNames(im.renamed))
 	}
 	if len(im.ignoredWorkdays) > 0 {
-		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s: %s",
-			suggestFlag(activeFlag, makeUpWorkday+"=09:00-18:00"), listNames(im.ignoredWorkdays)))
+		im.Notes = append(im.Notes, fmt.Sprintf("Warning: make-up working days follow the usual schedule; to run on them, add %s %s: %s",
+			activeFlag, shell.Quote(makeUpWorkday+"=09:00-18:00"), listNames(im.ignoredWorkdays)))
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ func Quote(value string) string {
 		return shellescape.Quote(value)
 	}
 
-	if strings.ContainsAny(value, " &'(),;") { // cmd.exe knows only double quotes.
+	if value == "" || strings.ContainsAny(value, " &'(),;") { // cmd.exe knows only double quotes.
 		return `"` + value + `"`
 	}
 	return value

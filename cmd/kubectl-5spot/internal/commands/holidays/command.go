@@ -21,15 +21,18 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/holidays"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 )
 
 // holidaysOptions holds the flags of the holidays command.
@@ -52,12 +55,17 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			"Use - as FILE to read standard input. Past events are omitted. Events that are shorter than a day are\n" +
 			"skipped and reported on standard error. An event that cannot be read is an error, unless a filter leaves it out.\n\n" +
 			"Filters search the name, description and categories of an event, ignore case, and can be repeated.\n" +
-			"To search one field, begin the text with name:, description: or category:. A filter that matches\n" +
+			"To search one field, begin the text with name:, description:, category: or label:. A filter that matches\n" +
 			"nothing is an error.\n\n" +
+			"An event's label consists of its categories and the short start of its description. If the labels differ,\n" +
+			"choose among them with --only. The error lists them. --only \"\" imports every event.\n\n" +
 			"Hourly or more frequent rules and non-Gregorian calendars cannot be read. A file can have at most\n" +
 			"10 MiB, 500,000 lines and 200,000 upcoming occurrences.",
 		Example: `  # Write the manifest to a file, so that you can review it before applying it
-  kubectl 5spot holidays public.ics --name public-holidays --without Observance > holidays.yaml
+  kubectl 5spot holidays public.ics --name public-holidays > holidays.yaml
+
+  # Import only the days off from a calendar that also has observances
+  kubectl 5spot holidays usa.ics --name public-holidays --only "label:public holiday"
 
   # Import an exchange's calendar, in which some days end at 13:00
   kubectl 5spot holidays nyse.ics --early-close "Early Close=13:00" --timezone America/New_York
@@ -97,6 +105,7 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 		return err
 	}
 
+	o.Command = commandLine(cmd, file)
 	found, err := holidays.Import(data, time.Now(), o.Options)
 	if err != nil {
 		return fmt.Errorf("%s: %w", manifest.InputName(file), err)
@@ -124,4 +133,22 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 		return err
 	}
 	return o.output.Print(cmd.OutOrStdout(), object)
+}
+
+// commandLine returns the command as the user typed it, without the flags that only concern a cluster.
+func commandLine(cmd *cobra.Command, file string) string {
+	words := []string{cmd.CommandPath(), shell.Quote(file)}
+	cmd.Flags().Visit(func(flag *pflag.Flag) {
+		if cmd.InheritedFlags().Lookup(flag.Name) != nil && flag.Name != "namespace" {
+			return
+		}
+		values := []string{flag.Value.String()}
+		if list, isList := flag.Value.(pflag.SliceValue); isList {
+			values = list.GetSlice()
+		}
+		for _, value := range values {
+			words = append(words, "--"+flag.Name+"="+shell.Quote(value))
+		}
+	})
+	return strings.Join(words, " ")
 }

@@ -17,6 +17,8 @@ limitations under the License.
 package holidays
 
 import (
+	"os"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -43,4 +45,15 @@ func TestHolidaysStrictFailsIfAnEventIsSkipped(t *testing.T) {
 	_, err := plugin.ExecuteOffline(t, "holidays", file, "--strict")
 	g.Expect(err).To(MatchError(ContainSubstring("some events were skipped")))
 	g.Expect(plugin.ExecuteOffline(t, "holidays", file, "--strict", "--short-events", "-o", "json")).To(ContainSubstring(`"end": "18:00"`))
+}
+
+func TestHolidaysRepeatsItsFlagsInTheCommandThatItSuggests(t *testing.T) {
+	const file = "../../../holidays/testdata/observances.ics"
+	calendar, err := os.ReadFile(file)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	yearly := strings.ReplaceAll(string(calendar), "BEGIN:VEVENT", "BEGIN:VEVENT\nRRULE:FREQ=YEARLY")
+
+	_, err = plugin.WithInput(strings.NewReader(yearly)).ExecuteOffline(t, "holidays", "-", "-n", "team", "--active", "", "--token", "secret")
+	NewWithT(t).Expect(err).To(MatchError(HaveSuffix(
+		"\n    kubectl 5spot holidays - --active='' --namespace=team --only 'label:public holiday'")))
 }
