@@ -107,6 +107,12 @@ func parseFilters(o Options) (all filters, err error) {
 // matchesAll reports whether the filter has no text, as in --active "".
 func (f *filter) matchesAll() bool { return f.pattern == "" }
 
+// isActive reports whether the filter, which may be nil, makes its events active.
+func (f *filter) isActive() bool { return f != nil && f.flag == activeFlag }
+
+// hasHours reports whether the filter, which may be nil, replaces the times of its events.
+func (f *filter) hasHours() bool { return f != nil && f.end != 0 }
+
 // parseHours moves the hours of --active and --early-close from the text to start and end.
 func (f *filter) parseHours() error {
 	text, hours, hasHours := strings.Cut(f.text, "=")

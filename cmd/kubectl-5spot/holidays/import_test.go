@@ -226,3 +226,11 @@ func TestImportNeedsATimezoneForTimesInUTC(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Manifest("a", "")).To(ContainSubstring(`timezone: "Etc/UTC"`))
 }
+
+func TestImportFindsTheHolidaysAmongManyMeetings(t *testing.T) {
+	meetings := strings.Repeat("SUMMARY:Meeting\nDTSTART:20270104T090000\nDURATION:PT1H\nRRULE:FREQ=WEEKLY\n\n", 1100)
+	data := calendar(meetings + "SUMMARY:Holiday\nDTSTART:20270501")
+	for _, only := range [][]string{nil, {"Holiday"}} {
+		NewWithT(t).Expect(Import(data, now, Options{Years: 4, Only: only})).To(WithTransform(texts, ConsistOf("270501-270501 Holiday")))
+	}
+}

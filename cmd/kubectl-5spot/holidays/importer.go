@@ -141,9 +141,17 @@ func (im *importer) readEvents(data []byte) ([]*event, error) {
 	return events, nil
 }
 
-// importEvents expands the events, and adds the upcoming occurrences that the filters select.
-func (im *importer) importEvents(events []*event) {
-	upcoming, failures := map[*event][]span{}, map[*event]error{}
+// selection is what the filters do with one event.
+type selection struct {
+	texts    eventTexts
+	imported bool
+	// mapping is the --active or --early-close that matches the event, or nil.
+	mapping *filter
+}
+
+// expand returns the upcoming occurrences of each event, and the errors of invalid events.
+func (im *importer) expand(events []*event, selected map[*event]selection) (upcoming map[*event][]span, failures map[*event]error) {
+	upcoming, failures = map[*event][]span{}, map[*event]error{}
 	for _, s := range groupSeries(events) {
 		for _, old := range s.superseded {
 			if current := s.masters[0]; old.name != current.name && !current.cancelled {
@@ -151,16 +159,39 @@ func (im *importer) importEvents(events []*event) {
 			}
 		}
 		s.eachOccurrence(&im.expander, func(e *event, start, end time.Time) {
-			if instants.Latest(start, end).After(im.today) && start.Before(im.horizon) {
+			isUpcoming := instants.Latest(start, end).After(im.today) && start.Before(im.horizon)
+			if isUpcoming && im.needsMore(selected[e], upcoming[e]) {
 				upcoming[e] = im.appendSpans(upcoming[e], span{from: start, end: end, name: e.name})
 			}
 		}, func(e *event, err error) { failures[e] = err })
 	}
+	return upcoming, failures
+}
 
+// needsMore reports whether further occurrences of an event matter. One suffices to report that the event is skipped, so
+// the meetings in an export do not count toward maxSpans.
+func (im *importer) needsMore(s selection, found []span) bool {
+	if len(found) == 0 || s.texts.match(makeUpWorkday) {
+		return true
+	}
+	return s.imported && im.checkLength(found[len(found)-1], s.mapping) == nil
+}
+
+// importEvents adds the upcoming occurrences of the events that the filters select.
+func (im *importer) importEvents(events []*event) {
+	nameRevisions(events)
 	im.filters.preferNames(events)
+	selected := map[*event]selection{}
 	for _, e := range events {
-		l, err := e.texts(), cmp.Or(e.syntaxErr, failures[e])
-		imported, mapping := im.filters.apply(e.name, l)
+		s := selection{texts: e.texts()}
+		s.imported, s.mapping = im.filters.apply(e.name, s.texts)
+		selected[e] = s
+	}
+
+	upcoming, failures := im.expand(events, selected)
+	for _, e := range events {
+		l, imported, mapping := selected[e].texts, selected[e].imported, selected[e].mapping
+		err := cmp.Or(e.syntaxErr, failures[e])
 		isWorkday := err == nil && l.match(makeUpWorkday)
 		if isWorkday {
 			for _, s := range upcoming[e] {
@@ -188,20 +219,15 @@ func (im *importer) importEvents(events []*event) {
 func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter) (err error) {
 	var spans []span
 	for _, s := range occurrences {
-		s.active = mapping != nil && mapping.flag == activeFlag
-		hasHours := mapping != nil && mapping.end != 0
+		if err := im.checkLength(s, mapping); err != nil {
+			return err
+		}
+		s.active = mapping.isActive()
 		switch {
-		case s.end.Before(s.from):
-			return errors.New("the event ends before it begins")
-		case hasHours:
+		case mapping.hasHours():
 			spans = im.appendHours(spans, s, mapping)
 			continue
 		case s.isWholeDays():
-		case s.end.Equal(s.from):
-			return shortEventError{fmt.Errorf("the event at %s has no duration: give it an end, or make it an all-day event", s.from.Format(timeOfDayLayout))}
-		case s.end.Sub(s.from) < day && !s.active && !im.options.ShortEvents:
-			return shortEventError{fmt.Errorf("the event lasts from %s to %s, less than a day: to include it, add --short-events",
-				s.from.Format(timeOfDayLayout), s.end.Format(timeOfDayLayout))}
 		default:
 			if s, err = im.convertTimes(e, s); err != nil {
 				return err
@@ -219,6 +245,23 @@ func (im *importer) addOccurrences(e *event, occurrences []span, mapping *filter
 		im.eventZone = cmp.Or(im.eventZone, z)
 	}
 	return nil
+}
+
+// checkLength returns an error if an occurrence is too short to import. mapping may be nil.
+func (im *importer) checkLength(s span, mapping *filter) error {
+	switch {
+	case s.end.Before(s.from):
+		return errors.New("the event ends before it begins")
+	case mapping.hasHours() || s.isWholeDays():
+		return nil
+	case s.end.Equal(s.from):
+		return shortEventError{fmt.Errorf("the event at %s has no duration: give it an end, or make it an all-day event", s.from.Format(timeOfDayLayout))}
+	case s.end.Sub(s.from) < day && !mapping.isActive() && !im.options.ShortEvents:
+		return shortEventError{fmt.Errorf("the event lasts from %s to %s, less than a day: to include it, add --short-events",
+			s.from.Format(timeOfDayLayout), s.end.Format(timeOfDayLayout))}
+	default:
+		return nil
+	}
 }
 
 // appendHours appends one span with the hours of a filter for each upcoming day of an occurrence.

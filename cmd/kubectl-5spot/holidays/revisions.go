@@ -66,6 +66,17 @@ func groupSeries(events []*event) []*series {
 	return all
 }
 
+// nameRevisions gives each unnamed revision of an occurrence the name of its series.
+func nameRevisions(events []*event) {
+	for _, s := range groupSeries(events) {
+		for _, e := range s.overrides {
+			if e.name == unnamedEvent && len(s.masters) > 0 {
+				e.name = s.masters[0].name
+			}
+		}
+	}
+}
+
 // revision is an event that moves, renames or cancels one occurrence, and optionally all later ones.
 type revision struct {
 	*event
@@ -80,9 +91,6 @@ func (s *series) parseRevision(e *event) (r *revision, err error) {
 	master, id := e, e.first("RECURRENCE-ID")
 	if len(s.masters) > 0 {
 		master = s.masters[0]
-	}
-	if e.name == unnamedEvent {
-		e.name = master.name
 	}
 
 	e.cancelled = e.cancelled || master.cancelled
