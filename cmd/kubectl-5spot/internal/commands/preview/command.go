@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
@@ -100,6 +101,12 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
 	cmd.Flags().BoolVar(&run.onlyUnscheduled, "unscheduled", false, "Preview the ScheduledPool of -f on the pools that have no schedule, instead of the pools that it selects. Its poolSelector still applies")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if run.weeks < 1 || run.weeks > preview.MaxWeeks {
+			return fmt.Errorf("--weeks must be from 1 to %d, not %d", preview.MaxWeeks, run.weeks)
+		}
+		if err := checkAt(run.at, run.started); err != nil {
+			return err
+		}
 		if len(files) > 0 { // The arguments then name manifests.
 			flags.Kinds = kinds.Schedules
 		}
@@ -127,6 +134,17 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		return errors.Join(err, printPreviews(cmd.OutOrStdout(), run.results, output.Format == "html"))
 	}
 	return cmd
+}
+
+// checkAt checks the syntax of --at once, instead of for each object.
+func checkAt(text string, now time.Time) error {
+	if text == "" {
+		return nil
+	}
+	if _, err := new(scheduled.Zones).Instant(text, now); err != nil {
+		return fmt.Errorf("--at: %w", err)
+	}
+	return nil
 }
 
 // suggestFilenameFlag adds the remedy to an error if an argument is named like a manifest.

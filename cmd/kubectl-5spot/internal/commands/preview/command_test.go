@@ -158,3 +158,10 @@ func TestPreviewToleratesTimeoutsOnRelatedObjects(t *testing.T) {
 		})
 	}
 }
+
+func TestPreviewRejectsAnInvalidFlagOnceBeforeItReadsFiles(t *testing.T) {
+	for flag, want := range map[string]string{"--weeks=54": "--weeks must be from 1 to 53, not 54", "--at=soon": `--at: "soon" is not a valid time`} {
+		_, err := plugin.ExecuteOffline(t, "preview", "-f", "missing.yaml", flag)
+		NewWithT(t).Expect(err).To(MatchError(HavePrefix(want)))
+	}
+}
