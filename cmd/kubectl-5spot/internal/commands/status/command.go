@@ -59,6 +59,9 @@ func NewCommand(f cli.Factory) *cobra.Command {
   # Fail a script if a Cluster has a problem
   kubectl 5spot status --cluster my-cluster --exit-code
 
+  # Also fail after a Warning, such as a failed window
+  kubectl 5spot status --exit-code=Warning
+
   # Save the coming week as an HTML page
   kubectl 5spot status --all-namespaces -o html > fleet.html`,
 	}
@@ -66,7 +69,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	flags, output := selection.AddFlags(f, cmd, statusKinds...), cli.AddOutputFlag(cmd, "html", "wide")
 	cmd.Flag("all").Hidden = true
 	cmd.Flag("cluster").Usage = "Show only the Cluster API Cluster with this `name`"
-	exitCode := cmd.Flags().Bool("exit-code", false, "Exit with status 2 if there is a problem, if something could not be checked, or if nothing is selected")
+	exitCode := addExitCodeFlag(cmd)
 	price := cli.AddPriceFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		s, err := flags.ParseOrRedirect(cmd, args)
@@ -121,7 +124,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err == nil && len(report.Forbidden) == 0 {
 			err = checkAllShown(cmd.Context(), s, management, report, namespace, scope)
 		}
-		if err == nil && *exitCode && (report.IsEmpty() || !report.Healthy || len(refsWithoutItem(s, report.Items)) > 0) {
+		if err == nil && exitCode.fails(s, report) {
 			return cli.ErrUnhealthy
 		}
 		return err

@@ -23,7 +23,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/spf13/cobra"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
@@ -72,5 +74,23 @@ func TestStatusKeepsItsExitCodeForPoolsWithoutASchedule(t *testing.T) {
 	for _, names := range []string{"md/workers", "md/workers sm/batch"} {
 		_, err := plugin.Execute(t, strings.Fields("status --exit-code "+names)...)
 		g.Expect(err).To(MatchError(cli.ErrUnhealthy), names)
+	}
+}
+
+func TestStatusFailsForAWarningOnlyOnRequest(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Machine(f.Cluster("dev").Name, "good", environment.NeverOpen(), false)
+	failed := f.Machine("dev", "failed", environment.NeverOpen(), false)
+	failed.Status.LastFailedWindow = &v1alpha1.FailedWindow{Time: metav1.NewTime(f.Now), Reason: v1alpha1.NodeMissingReason, Message: "no route to host"}
+	plugintest.LogInToFleet(t, f)
+
+	for args, want := range map[string]OmegaMatcher{
+		"--exit-code":              Succeed(),
+		"--exit-code=Warning":      MatchError(cli.ErrUnhealthy),
+		"--exit-code=Warning good": Succeed(),
+		"--exit-code=Warn":         MatchError(ContainSubstring("use Problem or Warning")),
+	} {
+		_, _, err := plugin.ExecuteLine(t, "status "+args)
+		NewWithT(t).Expect(err).To(want, args)
 	}
 }
