@@ -44,6 +44,8 @@ type PoolChange struct {
 	Message string `json:"message"`
 	// Paused is true if the pool, its Cluster or one of its ScheduledPools is paused.
 	Paused bool `json:"paused,omitempty"`
+	// EmptyWake explains why a hibernating pool gets no Machines although it is awake. It is usually empty.
+	EmptyWake string `json:"-"`
 	Hours
 
 	decision   sizing.Decision
@@ -82,7 +84,7 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) P
 	return PoolChange{
 		Kind: p.Kind(), Name: p.GetName(), Cluster: p.ClusterName(), Current: sizeOf(current), Resulting: sizeOf(result), Message: message,
 		Paused: d.Obstacle != nil && d.Obstacle.Reason == sizing.SchedulePausedReason, decision: d, readyNodes: p.ReadyReplicas(),
-		warning: conflict.Warning,
+		warning: conflict.Warning, EmptyWake: pool.DescribeEmptyWake(p, d),
 	}
 }
 

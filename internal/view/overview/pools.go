@@ -108,6 +108,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 		item.Finding = unreadable(err)
 	} else {
 		item.zone = zoneOfPool(d)
+		item.Note = pool.DescribeEmptyWake(p, d)
 		item.addBookings(b.Now, d.Bookings())
 		b.forecastPool(&item, d, p.ObstacleTo(d, cluster))
 	}

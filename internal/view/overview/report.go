@@ -113,6 +113,8 @@ type Item struct {
 	health.Finding
 	// Cause describes the Cluster or SharedSchedule whose fault explains the finding, if there is one.
 	Cause string `json:"cause,omitempty"`
+	// Note explains a state that is no fault, but that a user may not expect.
+	Note string `json:"note,omitempty"`
 	// Nodes is nil for kinds that do not create Machines.
 	Nodes      *Nodes  `json:"nodes,omitempty"`
 	NextChange *Change `json:"nextChange,omitempty"`

@@ -26,6 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
@@ -56,6 +57,9 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 		if obstacle != nil {
 			warnings = append(warnings, fmt.Sprintf("the Booking does not start %s: %s", t, timezone.ConvertTimestamps(obstacle.Message, zone)))
 			continue
+		}
+		if empty := pool.DescribeEmptyWake(t.Pool, t.Decision); empty != "" {
+			warnings = append(warnings, empty)
 		}
 		extraAt := func(load sizing.Load) float64 {
 			return max(machineHours(t, from, to, load)-machineHours(before.Targets[i], from, to, load), 0)

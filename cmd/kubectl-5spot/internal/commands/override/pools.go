@@ -19,6 +19,7 @@ package override
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -63,6 +64,11 @@ func (t overrideTarget) goalFor(state schedule.State) goal {
 		g.replicaLimit = sizing.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}
 
+	getsMachines := func(c preview.PoolChange) bool { return c.EmptyWake == "" }
+	if g.on && g.overridden && len(t.pools) > 0 && !slices.ContainsFunc(t.pools, getsMachines) {
+		g.unreachable = t.pools[0].EmptyWake
+	}
+
 	for _, c := range t.pools {
 		if c.Paused {
 			g.hasPausedPools = true
@@ -97,6 +103,9 @@ func (t overrideTarget) poolWarnings(plan *schedule.Plan, now time.Time) []strin
 	warnings := t.pausedPools()
 	state := plan.At(now)
 	for _, c := range t.pools {
+		if c.EmptyWake != "" {
+			warnings = append(warnings, c.EmptyWake)
+		}
 		others := c.KeptOnBy()
 		if len(others) == 0 || state.Wants != schedule.Off {
 			continue

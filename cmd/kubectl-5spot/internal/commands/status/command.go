@@ -121,6 +121,11 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		for _, controlPlane := range controlPlanes {
 			fmt.Fprintln(notes, controlPlane.Message+".")
 		}
+		for _, item := range report.Items {
+			if item.Note != "" {
+				fmt.Fprintln(notes, item.Note+".")
+			}
+		}
 		if err == nil && len(report.Forbidden) == 0 {
 			err = checkAllShown(cmd.Context(), s, management, report, namespace, scope)
 		}
