@@ -35,6 +35,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -233,6 +234,30 @@ func TestUnpauseCountsMachinesThatWereCreatedOrDeletedAfterTheLastStatus(t *test
 	plugintest.LogInToFleet(t, f)
 
 	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(HavePrefix("Machines that the schedules will remove: 1. Machines that they will start: 1."))
+}
+
+func TestUnpauseListsTheMachinesWhoseDrainHasTimedOut(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	md := f.Deployment(f.Cluster("dev").Name, "workers", 0)
+	plugintest.PauseAs("ben", f.Schedule(md, "workers", environment.NeverOpen(), 2))
+	for name, age := range map[string]time.Duration{"overdue": 2 * time.Hour, "draining": time.Minute} {
+		began := metav1.NewTime(f.Now.Add(-age))
+		m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+			Namespace: md.Namespace, Name: name, DeletionTimestamp: &began, Finalizers: []string{clusterv1.MachineFinalizer},
+			Labels: map[string]string{clusterv1.ClusterNameLabel: "dev", clusterv1.MachineDeploymentNameLabel: md.Name},
+		}}
+		m.Spec.ClusterName = "dev"
+		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: began}
+		m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: clusterv1.MachineDeletingDrainingNodeReason}}
+		limit := &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
+		scaledown.Shutdown{Stage: scaledown.Removing, DrainLimit: limit}.SetOn(&m.ObjectMeta)
+		f.Objects = append(f.Objects, m)
+	}
+	plugintest.LogInToFleet(t, f)
+
+	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(And(
+		HavePrefix("Machines that the schedules will remove: 1. "),
+		ContainSubstring("MachineDeployment workers of Cluster dev loses Machine overdue: its drain has timed out")))
 }
 
 func TestUnpausePromisesAGracePeriodOnlyIfItStartsAgain(t *testing.T) {

@@ -44,6 +44,8 @@ type unpauseEffect struct {
 	namespace, message string
 	// machines is the number of Machines that are started. It is negative if Machines are removed.
 	machines int32
+	// staysPaused is true for a pool that has a further pause.
+	staysPaused bool
 }
 
 // predictUnpause returns an effect for each ScheduledMachine and pool that changes when the given objects are unpaused, or
@@ -83,6 +85,9 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 			return nil, err
 		}
 		effects = append(effects, effect)
+		if !effect.staysPaused {
+			effects = append(effects, predictOverdueDrains(ctx, evaluator.Reader, p, now)...)
+		}
 	}
 	return slices.DeleteFunc(effects, func(e unpauseEffect) bool { return e.message == "" }), nil
 }
@@ -167,8 +172,34 @@ func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Poo
 	}
 
 	effect := unpauseEffect{namespace: p.GetNamespace(), message: change.String(), machines: *change.Resulting.Replicas - *change.Current.Replicas}
+	effect.staysPaused = change.Paused
 	if effect.machines < 0 && len(p.State().GraceStarts()) > 0 {
 		effect.message += uncancelledGracePeriod
 	}
 	return effect, nil
+}
+
+// predictOverdueDrains returns an effect for each Machine whose drain or wait for volumes has timed out during the pause.
+// The manager ends those at once.
+func predictOverdueDrains(ctx context.Context, c client.Reader, p pool.Pool, now time.Time) []unpauseEffect {
+	state := p.State()
+	machines, err := p.Machines(ctx, c)
+	if err != nil && state.ScaleDown != nil { // The other effects do not need Machines.
+		return []unpauseEffect{{namespace: p.GetNamespace(), message: fmt.Sprintf("%s may have an overdue drain, which would end at once: %v", p, err)}}
+	}
+
+	losses := map[shutdown.Stage]string{
+		shutdown.DrainOverdue:   "its drain has timed out, so its remaining Pods stop with the host",
+		shutdown.VolumesOverdue: "the wait for its volumes has timed out, so they may still be attached",
+	}
+
+	var effects []unpauseEffect
+	for _, m := range state.ScaledAway(machines) {
+		stage, _ := state.DrainLimitOf(m).Policy().At(shutdown.Progress{Machine: m}, now)
+		if loss := losses[stage]; loss != "" {
+			message := fmt.Sprintf("%s of Cluster %s loses Machine %s: %s", p, p.ClusterName(), m.Name, loss)
+			effects = append(effects, unpauseEffect{namespace: p.GetNamespace(), message: message, machines: -1})
+		}
+	}
+	return effects
 }
