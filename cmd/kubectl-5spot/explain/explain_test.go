@@ -270,3 +270,14 @@ func TestMachineSaysThatItMayNotJoinDuringAnUpgrade(t *testing.T) {
 		condition(v1alpha1.ObjectsValidCondition, metav1.ConditionTrue, v1alpha1.ControlPlaneNotStableReason, "A new Machine may fail to join"))
 	NewWithT(t).Expect(Machine(Situation{ScheduledMachine: sm}).Because).To(ContainElement("A new Machine may fail to join."))
 }
+
+func TestMachineShowsWhenTheHostLastRan(t *testing.T) {
+	const lastRun = "The last Machine was created at 2026-12-21T19:00:00Z, and no failed window is recorded."
+	g := NewWithT(t)
+	sm := scheduled(condition(v1alpha1.ScheduleActiveCondition, metav1.ConditionFalse, v1alpha1.OutOfWindowReason, "Inactive"))
+	sm.Status.LastScheduledTime = new(metav1.Date(2026, 12, 21, 19, 0, 0, 0, time.UTC))
+	g.Expect(Machine(Situation{ScheduledMachine: sm}).Because).To(ContainElement(lastRun))
+
+	sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Message: "no route to host"}
+	g.Expect(Machine(Situation{ScheduledMachine: sm}).Because).NotTo(ContainElement(lastRun))
+}

@@ -98,10 +98,20 @@ func Machine(s Situation) Answer {
 		a.addFact(conditions.GetMessage(sm, v1alpha1.ObjectsValidCondition))
 	}
 
+	a.addFact(describeLastRun(s))
 	a.addFailedWindow(sm.Status.LastFailedWindow)
 	a.addFaults(sm, v1alpha1.PausedCondition)
 	a.addFact(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition))
 	return a
+}
+
+// describeLastRun reports when a ScheduledMachine without a Machine last ran. It returns "" if its last window failed.
+func describeLastRun(s Situation) string {
+	st := s.ScheduledMachine.Status
+	if s.Machine != nil || st.LastScheduledTime == nil || st.LastFailedWindow != nil {
+		return ""
+	}
+	return fmt.Sprintf("The last Machine was created at %s, and no failed window is recorded", st.LastScheduledTime.UTC().Format(time.RFC3339))
 }
 
 // addFailedWindow adds the time of a failure, which may be nil, and its cause unless that would be a repetition.
