@@ -50,6 +50,9 @@ const (
 	DrainTimedOutReason = "DrainTimedOut"
 	// VolumeDetachTimedOutReason: the last window has failed, because a host was deleted while a volume was still attached.
 	VolumeDetachTimedOutReason = "VolumeDetachTimedOut"
+	// StartupKeyDeclaredReason: nodeTaints has a key that ends in not-ready, which the manager does not apply. Move that
+	// taint to the bootstrap configuration or to a NodeGate.
+	StartupKeyDeclaredReason = "StartupKeyDeclared"
 	// NodeCordonedReason: the Node is cordoned, so it accepts no new Pods.
 	NodeCordonedReason = "NodeCordoned"
 	// NodeHasStartupTaintReason: a taint whose key ends in not-ready, or the uninitialized taint of the cloud

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // Store the time that a shutdown notice announces, so that the notice outlasts a missing or invalid schedule.
@@ -50,7 +51,7 @@ const (
 func (r *Reconciler) RecordInitialTaints(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine) {
 	in := r.newInput(ctx, inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}, running, nil)
 	wanted := initial.Declaration{
-		Taints:         slices.Concat(in.Taints, in.Copied), // The hold also waits for the taints that Cluster API copies.
+		Taints:         slices.Concat(taints.WithoutStartupKeys(in.Taints), in.Copied), // The hold also waits for the taints that Cluster API copies.
 		HasNotice:      len(sm.Spec.ShutdownNotice) > 0,
 		IsInvalid:      len(in.Invalid) > 0,
 		IsControlPlane: pool.MarksControlPlane(decide.MachineLabels(sm, machine)),

@@ -105,6 +105,10 @@ var conditionSections = []section{{
 	id:  "Reasons of the verdict of a ScheduledMachine",
 	add: []string{"LastWindowFailedReason", "DrainTimedOutReason", "VolumeDetachTimedOutReason"},
 }, {
+	text: "The verdict of a ScheduledMachine or a pool can also have this reason, without an Event.",
+	id:   "Reasons of a verdict about declared taints",
+	add:  []string{"StartupKeyDeclaredReason"},
+}, {
 	text: "### ScheduledMachine Events\n\n" +
 		"A problem that needs user action also produces a Warning Event with the same reason as its condition.",
 	id:    "Reasons of Events on a ScheduledMachine",

@@ -27,6 +27,7 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
@@ -148,4 +149,16 @@ func parseConditions(list string) (all []metav1.Condition) {
 		all = append(all, metav1.Condition{Type: parts[0], Status: metav1.ConditionStatus(parts[1]), Reason: parts[2], LastTransitionTime: metav1.NewTime(began)})
 	}
 	return all
+}
+
+func TestJudgeObjectWarnsAboutADeclaredStartupKey(t *testing.T) {
+	declared := []v1alpha1.NodeTaint{{Key: "gpu"}, {Key: "node.cilium.io/agent-not-ready"}}
+	ready := []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.PoolAtSizeReason}}
+	for _, o := range []conditions.Getter{
+		&v1alpha1.ScheduledMachine{Spec: v1alpha1.ScheduledMachineSpec{NodeTaints: declared}, Status: v1alpha1.ScheduledMachineStatus{Conditions: ready}},
+		&v1alpha1.ScheduledPool{Spec: v1alpha1.ScheduledPoolSpec{NodeTaints: declared}, Status: v1alpha1.ScheduledPoolStatus{Conditions: ready}},
+	} {
+		NewWithT(t).Expect(JudgeObject(o, time.Now())).To(And(
+			HaveField("Health", Warning), HaveField("Message", HavePrefix("The taint node.cilium.io/agent-not-ready in nodeTaints is not applied. "))))
+	}
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // JudgeObject returns the most important finding in the conditions of one of the provider's objects.
@@ -70,6 +71,7 @@ func readyOf(o conditions.Getter) metav1.Condition {
 func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding {
 	f := Judge(sm.Status.Conditions, sm.Status.Outcome, now)
 	f = f.WithFailedWindow(sm.Status.LastFailedWindow, readyOf(sm), sm.Status.Outcome)
+	f.Raise(OfDeclaredTaints(sm.Spec.NodeTaints))
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
@@ -83,6 +85,15 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	return f
 }
 
+// OfDeclaredTaints returns a Warning if the manager leaves out one of the declared taints, and otherwise an empty finding.
+func OfDeclaredTaints(declared []v1alpha1.NodeTaint) Finding {
+	message := taints.DescribeStartupKey(declared)
+	if message == "" {
+		return Finding{}
+	}
+	return Of(v1alpha1.StartupKeyDeclaredReason, message)
+}
+
 func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
 	f := Judge(sp.Status.Conditions, sp.Status.Outcome, now)
 	if conditions.IsTrue(sp, v1alpha1.PausedCondition) && readyOf(sp).Reason == v1alpha1.PoolAboveSizeReason {
@@ -91,6 +102,7 @@ func judgeScheduledPool(sp *v1alpha1.ScheduledPool, now time.Time) Finding {
 	if f.Reason == v1alpha1.PausedCondition {
 		f.Message = OfPause(PauseCause(sp), pause.DelaysNothing).Message
 	}
+	f.Raise(OfDeclaredTaints(sp.Spec.NodeTaints))
 	if HasOutlivedPools(sp) {
 		f.Health = OK
 	}

@@ -87,6 +87,7 @@ var Reasons = []struct {
 	}},
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
+	{Rule{Health: Warning}, []string{"StartupKeyDeclared"}},
 	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
 	{Rule{Health: Warning}, []string{"PodsBypassed"}},
 	// A user has asked for these, so they raise no alert. A pause raises one while it delays something.

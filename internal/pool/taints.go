@@ -150,7 +150,7 @@ func declaredTaints(schedules []*v1alpha1.ScheduledPool, stored []v1alpha1.NodeT
 		if len(sp.Spec.NodeTaints) > 0 {
 			declared.From = append(declared.From, sp.Name)
 		}
-		for _, taint := range sp.Spec.NodeTaints {
+		for _, taint := range taints.WithoutStartupKeys(sp.Spec.NodeTaints) {
 			i := taints.Index(declared.List, taint)
 			switch {
 			case i < 0:

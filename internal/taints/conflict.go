@@ -19,7 +19,6 @@ package taints
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
@@ -105,19 +104,9 @@ func (c Conflict) String() string {
 		return fmt.Sprintf("Taint %s has the value %q in spec.nodeTaints but %q in the Cluster's nodeTaints variable, so the first value is used",
 			name, c.Present, c.Declared)
 	case RemovedRepeatedly:
-		remedy := "Stop that controller from removing the taint, or delete the taint from nodeTaints"
-		if IsStartupKey(c.Key) {
-			remedy = StartupKeyAdvice
-		}
+		const remedy = "Stop that controller from removing the taint, or delete the taint from nodeTaints"
 		return fmt.Sprintf("Another user or controller keeps removing the taint %s, so 5-Spot restores it with a growing delay. %s", name, remedy)
 	default: // HeldByOther
 		return fmt.Sprintf("Taint %s should have the value %q, but another user or controller set it to %q", name, c.Declared, c.Present)
 	}
 }
-
-// StartupKeyAdvice explains where to declare a taint for which [IsStartupKey] is true.
-const StartupKeyAdvice = "A key that ends in not-ready belongs in the bootstrap configuration or in a NodeGate, " +
-	"because a taint in nodeTaints returns after an agent removes it"
-
-// IsStartupKey reports whether a key is named like a taint that should stay only until an agent is ready.
-func IsStartupKey(key string) bool { return strings.HasSuffix(key, "not-ready") }

@@ -106,11 +106,9 @@ func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	g.Expect(ask("a")).To(HaveExactElements("", false))
 }
 
-func TestWhyUnschedulableIgnoresDeclaredTaints(t *testing.T) {
+func TestWhyUnschedulableCountsAStartupKeyEvenIfItIsDeclared(t *testing.T) {
 	const key = "example.com/prod-not-ready"
 	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
-	for declared, want := range map[string]string{key: "", "other": "Node a has the taint " + key} {
-		why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a", []v1alpha1.NodeTaint{{Key: declared}})
-		NewWithT(t).Expect(why).To(Equal(want))
-	}
+	why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a", []v1alpha1.NodeTaint{{Key: key}})
+	NewWithT(t).Expect(why).To(Equal("Node a has the taint " + key))
 }

@@ -19,7 +19,6 @@ package workload
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -35,7 +34,7 @@ import (
 // WhyUnschedulable explains why a Node is not usable, and makes sure that the controller watches the
 // Nodes of its cluster. why is "" if the Node accepts Pods. If known is false, the Node could not be read,
 // and the caller should keep its last result and retry.
-func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, declared []v1alpha1.NodeTaint) (why string, known bool) {
+func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, _ []v1alpha1.NodeTaint) (why string, known bool) {
 	node, known := n.Cached(ctx, cluster, name)
 	if !known {
 		return "", false
@@ -43,12 +42,12 @@ func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, 
 	if node.Name == "" {
 		return "Node " + name + " does not exist", true
 	}
-	return whyUnschedulable(node, declared), true
+	return whyUnschedulable(node), true
 }
 
 // whyUnschedulable ignores taints that reserve a Node for certain Pods.
-func whyUnschedulable(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
-	switch key := StartupTaint(node, declared); {
+func whyUnschedulable(node *corev1.Node) string {
+	switch key := StartupTaint(node); {
 	case !util.IsNodeReady(node):
 		return "Node " + node.Name + " is not Ready"
 	case node.Spec.Unschedulable:
@@ -62,15 +61,12 @@ func whyUnschedulable(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 
 // StartupTaint returns the key of a taint that keeps Pods off a Node until an agent or the cloud controller manager is
 // ready, or "". The keys of Aether's taint and of all NodeGate taints end in not-ready. Kubernetes' own not-ready taint
-// only mirrors the Ready condition, and a taint from nodeTaints is meant to stay, even if the Node registered with it.
-func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
-	applied, _ := taints.DecodeRecord(node.Annotations[v1alpha1.AppliedTaintsAnnotation])
-	permanent := slices.Concat(declared, applied)
+// only mirrors the Ready condition.
+func StartupTaint(node *corev1.Node) string {
 	for _, t := range node.Spec.Taints {
 		awaitsAgent := taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady
 		isTemporary := awaitsAgent || t.Key == taints.CloudTaint
-		isDeclared := slices.ContainsFunc(permanent, func(p v1alpha1.NodeTaint) bool { return p.Key == t.Key })
-		if isTemporary && !isDeclared && t.Effect != corev1.TaintEffectPreferNoSchedule {
+		if isTemporary && t.Effect != corev1.TaintEffectPreferNoSchedule {
 			return t.Key
 		}
 	}
@@ -79,7 +75,7 @@ func StartupTaint(node *corev1.Node, declared []v1alpha1.NodeTaint) string {
 
 // SchedulabilityChanged accepts the Node events that can change the result of [Nodes.WhyUnschedulable].
 func SchedulabilityChanged() predicate.Predicate {
-	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node), nil) }
+	why := func(o client.Object) string { return whyUnschedulable(o.(*corev1.Node)) }
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		// The reason may name a declared taint, which hides changes to a real startup taint.
 		before, after := e.ObjectOld.(*corev1.Node), e.ObjectNew.(*corev1.Node)

@@ -45,7 +45,7 @@ func Taints(node *corev1.Node, declared Declaration) []Taint {
 // describeTaints implements [Taints]. If frozen is true, the controller is not updating the Node, so an
 // absent taint, for example, is described as "is missing" instead of "will be added".
 func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Taint {
-	plan := taints.For(node, declared.Taints)
+	plan := taints.For(node, taints.WithoutStartupKeys(declared.Taints))
 	var result []Taint
 	if plan.RecordError != nil {
 		result = append(result, Taint{Text: fmt.Sprintf("The Node's taint ownership annotation is invalid. 5-Spot owns no taints until you fix the annotation or the next taint change replaces it: %v.", plan.RecordError)})
@@ -110,7 +110,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 
 	for _, taint := range declared.Taints {
 		if taints.IsStartupKey(taint.Key) {
-			result = append(result, Taint{Text: taint.Key + " looks like a startup taint. " + taints.StartupKeyAdvice + "."})
+			result = append(result, Taint{Text: taint.Key + " is not applied. " + taints.StartupKeyAdvice + "."})
 		}
 	}
 

@@ -83,16 +83,12 @@ func stateOf(in decide.Input, conditionType string) string {
 	return fmt.Sprintf("%s/%s", c.Status, c.Reason)
 }
 
-func TestOfDoesNotReportADeclaredTaintAsAStartupTaint(t *testing.T) {
-	const key = "example.com/prod-not-ready"
-	for declaredKey, want := range map[string]string{key: "", "workload": key} {
-		in := fixtures.Input()
-		in.Taints[0].Key = declaredKey
-		node := fixtures.ReadyNode()
-		fixtures.AddTaint(node, key, "")
+func TestOfReportsAStartupTaint(t *testing.T) {
+	const key = "example.com/agent-not-ready"
+	in, node := fixtures.Input(), fixtures.ReadyNode()
+	fixtures.AddTaint(node, key, "")
 
-		NewWithT(t).Expect(storeNode(&in, node).StartupTaint).To(Equal(want))
-	}
+	NewWithT(t).Expect(storeNode(&in, node).StartupTaint).To(Equal(key))
 }
 
 func TestOfReportsTheShutdownTaintsOfTheNodeBeforeTheWrite(t *testing.T) {

@@ -81,8 +81,8 @@ func TestOfReportsProblemsThatThePlanDoesNotShow(t *testing.T) {
 			in.Clashes = []taints.Conflict{{Key: "workload", Effect: "NoSchedule", Reason: taints.DeclaredTwice}}
 		}, "False/TaintOwnershipConflict", "workload", true},
 		"another controller keeps removing a taint": {func(_ *decide.Input, o *report.Outcome) {
-			o.Last.Contest.Conflicts = []taints.Conflict{{Key: "node.cilium.io/agent-not-ready", Effect: "NoExecute", Reason: taints.RemovedRepeatedly}}
-		}, "False/TaintOwnershipConflict", "keeps removing the taint node.cilium.io/agent-not-ready:NoExecute.* NodeGate", true},
+			o.Last.Contest.Conflicts = []taints.Conflict{{Key: "example.com/contested", Effect: "NoExecute", Reason: taints.RemovedRepeatedly}}
+		}, "False/TaintOwnershipConflict", "keeps removing the taint example.com/contested:NoExecute.* delete the taint from nodeTaints", true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -125,7 +125,7 @@ func (t *Taints) readScheduledPools(s Sources) {
 	t.Scheduled = stored
 
 	for _, sp := range s.Schedules {
-		for _, taint := range sp.Spec.NodeTaints {
+		for _, taint := range taints.WithoutStartupKeys(sp.Spec.NodeTaints) {
 			if sp.DeletionTimestamp.IsZero() && taints.Index(stored.All(), taint) < 0 {
 				t.Unstored = append(t.Unstored, taint)
 			}

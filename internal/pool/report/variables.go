@@ -126,6 +126,7 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)
 		found.Raise(longHold)
 		found.Raise(observed.ignoredVariable)
+		found.Raise(health.OfDeclaredTaints(observed.taints))
 		return VariableReport{Finding: found}, err
 	case len(observed.decision.Target.Sources) == 0: // The variable is disabled or invalid.
 		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)

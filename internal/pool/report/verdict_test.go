@@ -87,6 +87,9 @@ func TestVerdictCoversTheFaultsThatReadyOmits(t *testing.T) {
 		{"a healthy pool", func(*fixture) {}, "True/AtDesiredSize", "OK/AtDesiredSize"},
 		{"a holiday list that will run out", func(f *fixture) { f.useHolidaysUntil("2027-01-12") }, "True/AtDesiredSize", "Warning/ExceptionsRunningOut"},
 		{"a holiday list that has run out", func(f *fixture) { f.useHolidaysUntil("2026-12-20") }, "True/AtDesiredSize", "Problem/ExceptionsExpired"},
+		{"a startup key in the variable", func(f *fixture) {
+			f.setVariable(variables.NodeTaints, `[{"key": "node.cilium.io/agent-not-ready", "effect": "NoSchedule"}]`)
+		}, "True/AtDesiredSize", "Warning/StartupKeyDeclared"},
 		{"a pause that delays nothing", func(f *fixture) { f.cluster.Spec.Paused = new(true) }, "True/AtDesiredSize", "Warning/SchedulePaused"},
 		{"a pause that keeps the pool running", func(f *fixture) {
 			f.cluster.Spec.Paused = new(true)

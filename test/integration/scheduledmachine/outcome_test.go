@@ -74,8 +74,8 @@ var _ = Describe("The outcome of a ScheduledMachine", func() {
 		Eventually(condition(sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 	})
 
-	It("counts a Node as missing while it has a startup taint that is not declared", expectations.Periodic, func() {
-		sm := createReady("outcome-gated", environment.Taints("example.com/declared-not-ready=true:NoSchedule"))
+	It("counts a Node as missing while it has a startup taint", expectations.Periodic, func() {
+		sm := createReady("outcome-gated", environment.Taints("example.com/declared=true:NoSchedule"))
 		node, key := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: sm.Name}}, gate.Key("example.com/agent-not-ready")
 		expectations.Edit(ctx, workload.Client, node, key.AddTaint(now.Now()))
 		Eventually(message(sm, v1alpha1.ReadyCondition)).Should(ContainSubstring(string(key)))

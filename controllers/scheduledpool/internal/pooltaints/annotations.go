@@ -43,6 +43,7 @@ const (
 func desiredAnnotations(current map[string]string, declared []v1alpha1.NodeTaint) map[string]string {
 	desired := map[string]string{}
 	maps.Copy(desired, current)
+	declared = taints.WithoutStartupKeys(declared)
 	value, present := current[taintsAnnotation]
 	lastWritten, owned := current[ownershipAnnotation]
 	switch {
@@ -63,7 +64,7 @@ func (r *Reconciler) recordInitialTaints(all map[string]string, cluster *cluster
 	ofVariable := declared.TaintsOf(declared.Sources{Cluster: cluster, Member: p.Object, IgnoreVariable: r.IgnoreVariable})
 	list, _ := taints.Merge(scheduled.All(), ofVariable.List)
 	wanted := initial.Declaration{
-		Taints:         list,
+		Taints:         taints.WithoutStartupKeys(list),
 		HasNotice:      scheduled != nil && len(scheduled.List) == 0,
 		IsInvalid:      len(ofVariable.Invalid) > 0,
 		IsControlPlane: pool.MarksControlPlane(template.Labels),
