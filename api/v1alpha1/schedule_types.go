@@ -143,9 +143,10 @@ type ScheduleReference struct {
 	Namespace string `json:"namespace,omitempty"`
 
 	// keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
-	// and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
-	// time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
-	// Business days and onDayOff: Skip always use the dates as written.
+	// and times are in the time zone of the SharedSchedule that lists them. If false, they are in the time zone of the
+	// importing schedule. By default, exceptions with a start or an end keep the SharedSchedule's time zone unless
+	// that is UTC, and whole days are dates of the importing schedule. It has no effect in ref, which always
+	// uses the SharedSchedule's time zone. Business days and onDayOff: Skip always use the dates as written.
 	// +optional
 	KeepTimezone *bool `json:"keepTimezone,omitempty"`
 }
@@ -170,7 +171,8 @@ type Window struct {
 	Start string `json:"start,omitempty"`
 
 	// end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
-	// window closes on the following day.
+	// window closes on the following day. If a window starts one minute after end, as at 00:00 after 23:59, this
+	// window lasts until then.
 	// +required
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')`,message=`must be a time of day as HH:MM, from 00:00 to 23:59; midnight is 00:00`
@@ -232,7 +234,7 @@ type Exception struct {
 	Start string `json:"start,omitempty"`
 
 	// end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
-	// of that day.
+	// of that day. An active exception that ends at 23:59 also lasts until then.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')`,message=`must be a time of day as HH:MM, from 00:00 to 23:59; omit 'end' to include the rest of the day`

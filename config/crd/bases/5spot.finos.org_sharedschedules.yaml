@@ -140,7 +140,7 @@ spec:
                     end:
                       description: |-
                         end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
-                        of that day.
+                        of that day. An active exception that ends at 23:59 also lasts until then.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
@@ -367,9 +367,10 @@ spec:
                     keepTimezone:
                       description: |-
                         keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
-                        and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
-                        time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
-                        Business days and onDayOff: Skip always use the dates as written.
+                        and times are in the time zone of the SharedSchedule that lists them. If false, they are in the time zone of the
+                        importing schedule. By default, exceptions with a start or an end keep the SharedSchedule's time zone unless
+                        that is UTC, and whole days are dates of the importing schedule. It has no effect in ref, which always
+                        uses the SharedSchedule's time zone. Business days and onDayOff: Skip always use the dates as written.
                       type: boolean
                     name:
                       description: name of the SharedSchedule.
@@ -432,9 +433,10 @@ spec:
                   keepTimezone:
                     description: |-
                       keepTimezone selects the time zone of exceptions that are imported with exceptionsFrom. If true, their dates
-                      and times are in the time zone of the SharedSchedule that lists them. If false or omitted, they are in the
-                      time zone of the importing schedule. It has no effect in ref, which always uses the SharedSchedule's time zone.
-                      Business days and onDayOff: Skip always use the dates as written.
+                      and times are in the time zone of the SharedSchedule that lists them. If false, they are in the time zone of the
+                      importing schedule. By default, exceptions with a start or an end keep the SharedSchedule's time zone unless
+                      that is UTC, and whole days are dates of the importing schedule. It has no effect in ref, which always
+                      uses the SharedSchedule's time zone. Business days and onDayOff: Skip always use the dates as written.
                     type: boolean
                   name:
                     description: name of the SharedSchedule.
@@ -514,7 +516,8 @@ spec:
                     end:
                       description: |-
                         end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
-                        window closes on the following day.
+                        window closes on the following day. If a window starts one minute after end, as at 00:00 after 23:59, this
+                        window lasts until then.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
