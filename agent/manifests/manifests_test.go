@@ -30,6 +30,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -185,15 +186,26 @@ func TestClusterAPIDrainsNodesWithoutWaitingForTheGuard(t *testing.T) {
 	g.Expect(guard.Labels[clusterv1.PodDrainLabel]).To(BeEquivalentTo(strings.ToLower(string(clusterv1.MachineDrainRuleDrainBehaviorSkip))))
 }
 
-// During a rollout, the old agent answers the new agent's probes on the shared host port. The new agent is therefore
-// Ready as soon as it starts, and only minReadySeconds keeps the old one running.
-func TestDaemonSetKeepsOldAgentUntilNewOneIsStable(t *testing.T) {
+// On a full Node, an additional Pod with a system priority preempts a running Pod.
+func TestUpdatesNeedNoRoomForAnotherPod(t *testing.T) {
 	g := NewWithT(t)
-	ds := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet)
-	g.Expect(ds.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).NotTo(Equal("0"))
-	g.Expect(ds.Spec.Template.Spec.HostNetwork).To(BeTrue())
-	g.Expect(ds.Spec.MinReadySeconds).To(BeNumerically(">", 0))
-	g.Expect(ds.Spec.Template.Spec.Containers).To(HaveEach(HaveField("Ports", BeEmpty())), "the scheduler would not place both agents on one Node")
+	objects := render(g, files(g), manifests.Base)
+	ds := get[*appsv1.DaemonSet](g, objects, daemonSet)
+	g.Expect(ds.Spec.UpdateStrategy.RollingUpdate.MaxSurge.String()).To(Equal("0"))
+	g.Expect(ds.Spec.MinReadySeconds).To(BeNumerically(">", 0), "an agent that crashes after its start must stop the update")
+
+	guard := get[*appsv1.Deployment](g, objects, deployment)
+	g.Expect(guard.Spec.Strategy.RollingUpdate.MaxSurge.String()).To(Equal("0"))
+	class := get[*schedulingv1.PriorityClass](g, objects, "PriorityClass/"+guard.Spec.Template.Spec.PriorityClassName)
+	g.Expect(class.PreemptionPolicy).To(HaveValue(Equal(corev1.PreemptNever)))
+}
+
+// The manifests of earlier releases start their agent beside the running one, as in a rollback.
+func TestDaemonSetReservesNoHostPort(t *testing.T) {
+	g := NewWithT(t)
+	pod := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet).Spec.Template.Spec
+	g.Expect(pod.HostNetwork).To(BeTrue())
+	g.Expect(pod.Containers).To(HaveEach(HaveField("Ports", BeEmpty())), "the scheduler would not place both agents on one Node")
 }
 
 // A restart cannot repair a CNI configuration, and no Pod starts while the agent restarts.

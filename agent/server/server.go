@@ -61,7 +61,7 @@ type Server struct {
 }
 
 // Run serves requests until ctx is done, and then finishes the requests in progress. If another agent
-// is serving the same socket, as during a rolling update, Run first waits for it to exit.
+// is serving the same socket, as during an update with maxSurge, Run first waits for it to exit.
 func (s *Server) Run(ctx context.Context) error {
 	if s.Network == nil {
 		s.Network = Verify{}

@@ -32,7 +32,7 @@ import (
 // ErrNoAnswer is wrapped by the error that Call returns when no agent responds.
 var ErrNoAnswer = errors.New("the Aether agent on this node does not answer")
 
-// During a rolling update, no agent listens on the socket for about 50 ms while the new agent takes
+// During an update with maxSurge, no agent listens on the socket for about 50 ms while the new agent takes
 // over. Failing the request would delay the Pod by seconds, so an undelivered request is retried every
 // retryInterval for up to handoverTimeout.
 const (

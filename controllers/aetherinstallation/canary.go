@@ -114,18 +114,11 @@ func (inv *inventory) canRunCanary(agentsHash string) bool {
 
 // selectCanaryNodes returns Nodes on which all agent Pods are Ready and of the latest revision.
 func selectCanaryNodes(agents []corev1.Pod) []string {
-	var newest *corev1.Pod
-	for i := range agents {
-		if pod := &agents[i]; gate.IsAgentReady(pod) && (newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp)) {
-			newest = pod
-		}
-	}
-
+	latest := latestRevision(agents)
 	suitable, unsuitable := sets.New[string](), sets.New[string]()
 	for i := range agents {
-		const revision = appsv1.ControllerRevisionHashLabelKey
 		switch pod := &agents[i]; {
-		case gate.IsAgentReady(pod) && pod.Labels[revision] == newest.Labels[revision]:
+		case gate.IsAgentReady(pod) && revisionOf(pod) == latest:
 			suitable.Insert(pod.Spec.NodeName)
 		case !hasTerminated(pod):
 			unsuitable.Insert(pod.Spec.NodeName)
@@ -191,11 +184,19 @@ func canaryContainers(guardContainers []map[string]any) []any {
 	// If a patch has renamed the guard's container, use the first one.
 	guard := guardContainers[max(slices.IndexFunc(guardContainers, func(c map[string]any) bool { return c["name"] == agent.GuardName }), 0)]
 	container := map[string]any{"env": []any{map[string]any{"name": agent.CanaryEnv, "value": "true"}}}
-	for _, field := range []string{"name", "image", "imagePullPolicy", "command", "resources", "securityContext", "terminationMessagePolicy"} {
+	for _, field := range []string{"name", "image", "imagePullPolicy", "command", "securityContext", "terminationMessagePolicy"} {
 		if value, ok := guard[field]; ok {
 			container[field] = value
 		}
 	}
+
+	// Without requests, the canary fits on a Node whose CPU and memory are all requested. A quota can require the fields.
+	resources := map[string]any{"requests": map[string]any{"cpu": "0", "memory": "0"}}
+	if limits, found, _ := unstructured.NestedMap(guard, "resources", "limits"); found {
+		resources["limits"] = limits
+	}
+
+	container["resources"] = resources
 	return []any{container}
 }
 

@@ -44,6 +44,9 @@ func TestSelectCanaryNodesRequiresReadyLatestAgent(t *testing.T) {
 		pod("outdated", 1, corev1.ConditionTrue), pod("unready", 2, corev1.ConditionFalse), pod("updated", 2, corev1.ConditionTrue),
 		pod("updating", 1, corev1.ConditionTrue), pod("updating", 2, corev1.ConditionTrue),
 	})).To(ConsistOf("updated"))
+	NewWithT(t).Expect(selectCanaryNodes([]corev1.Pod{
+		pod("outdated", 1, corev1.ConditionTrue), pod("broken", 2, corev1.ConditionFalse),
+	})).To(BeEmpty(), "an old agent proves nothing about the update")
 }
 
 func TestNewCanaryIgnoresPlacementAndHostNetworkOfGuard(t *testing.T) {
@@ -60,6 +63,19 @@ func TestNewCanaryIgnoresPlacementAndHostNetworkOfGuard(t *testing.T) {
 	placement := &appsv1.DaemonSet{Spec: appsv1.DaemonSetSpec{Template: template}}
 	g.Expect(gate.ShouldRunAgent(placement, testNode("worker", "batch"))).To(BeTrue())
 	g.Expect(gate.ShouldRunAgent(placement, testNode("other"))).To(BeFalse())
+}
+
+func TestNewCanaryRequestsNoResources(t *testing.T) {
+	g := NewWithT(t)
+	rendered, err := renderer.Install(v1alpha1.AetherSpec{})
+	g.Expect(err).NotTo(HaveOccurred())
+	canary, err := newCanary(rendered[indexOf(rendered, guardID)], agent.Name, "hash", nil)
+	g.Expect(err).NotTo(HaveOccurred())
+
+	resources := asTyped[appsv1.Deployment](canary).Spec.Template.Spec.Containers[0].Resources
+	g.Expect(resources.Requests).To(HaveLen(2), "a missing request defaults to the limit")
+	g.Expect([]bool{resources.Requests.Cpu().IsZero(), resources.Requests.Memory().IsZero()}).To(HaveEach(BeTrue()))
+	g.Expect(resources.Limits).To(HaveKey(corev1.ResourceMemory))
 }
 
 func TestCanaryConditionBlamesAetherOnlyForItsOwnErrors(t *testing.T) {

@@ -79,7 +79,7 @@ func (inv *inventory) recordedCNIDirs() []agent.Folders {
 // cniDirsToClean returns the previously used CNI directories from which the next agents should remove
 // Aether's files.
 //
-// During a rolling update, the old agent is still running and would restore the removed files. The old
+// If the new directories are wrong, Pods would start without Aether once the old ones are clean. The old
 // directories are therefore cleaned by a second update, once all agents use the new directories. An
 // uninstall cleans all directories at once.
 func (inv *inventory) cniDirsToClean(rendered []*unstructured.Unstructured, uninstalling bool) []agent.Folders {

@@ -42,7 +42,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	agents := indexOf(desired, agentsID)
 	guard := indexOf(desired, guardID)
 	// If the CNI directories have changed, the installer also removes Aether's files from the previous ones. Except in
-	// an uninstall, that waits until all agents use the new directories, because an old agent would restore the files.
+	// an uninstall, that waits until all agents use the new directories, which shows that these are right.
 	desired[agents] = aether.WithCleanupDirs(desired[agents], inv.cniDirsToClean(rendered, s.deleting))
 
 	if s.deleting {

@@ -44,6 +44,7 @@ import (
 var memberKinds = []schema.GroupVersionKind{
 	namespaceKind,
 	corev1.SchemeGroupVersion.WithKind("ResourceQuota"),
+	{Group: "scheduling.k8s.io", Version: "v1", Kind: "PriorityClass"},
 	serviceAccountKind,
 	rbacv1.SchemeGroupVersion.WithKind("ClusterRole"),
 	rbacv1.SchemeGroupVersion.WithKind("ClusterRoleBinding"),

@@ -48,7 +48,7 @@ const (
 	// It is the first time at which a release that evicts them has seen the installation.
 	evictsSinceAnnotation = "5spot.finos.org/evicts-since"
 
-	// nodeRecheckInterval is how often Nodes are listed while some have lost, or would lose, their agent.
+	// nodeRecheckInterval is how often Nodes are listed during an update, or while some have lost or would lose their agent.
 	// Polling is needed because this controller does not watch Nodes.
 	nodeRecheckInterval = 30 * time.Second
 	// snapshotNodesPerSecond limits how often a cluster's Nodes and agent Pods are listed. For example, a
@@ -90,7 +90,8 @@ type nodeSummary struct {
 func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inventory, healthy bool) error {
 	if !s.deleting {
 		last, ds := s.state.nodes, inv.members[agentsID]
-		recheck := len(last.lostAgent) > 0 && time.Since(last.takenAt) >= nodeRecheckInterval
+		dependsOnNodes := len(last.lostAgent) > 0 || isUpdating(inv.agents())
+		recheck := dependsOnNodes && time.Since(last.takenAt) >= nodeRecheckInterval
 		if ds == nil || (ds.GetResourceVersion() == last.resourceVersion && !recheck) {
 			return nil
 		}
@@ -132,8 +133,11 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 	}
 
 	summary.lostAgent = s.snapshot.nodesThatLostAgent(ds)
-	if daemonSetProblem(ds) == "" || fewNodesMissing(ds) {
-		summary.canaryNodes = selectCanaryNodes(s.snapshot.pods)
+
+	// If the only updated agent is broken, the canary must not test the old agent of another Node.
+	canaryNodes := selectCanaryNodes(s.snapshot.pods)
+	if daemonSetProblem(ds) == "" || (fewNodesMissing(ds) && len(canaryNodes) > 0) {
+		summary.canaryNodes = canaryNodes
 		summary.canaryHash = sourceHash(ds)
 	}
 	return nil

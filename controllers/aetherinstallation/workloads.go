@@ -95,7 +95,7 @@ func fewNodesMissing(ds *appsv1.DaemonSet) bool {
 }
 
 // reportWorkloads sets status.agents, AgentsReady, GuardReady and PodsBypassed, and decides whether the rollout is
-// done with this Cluster. It also makes Kubernetes retry the agent Pods that are missing.
+// done with this Cluster. It also continues a rollout that Kubernetes has stopped.
 func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *inventory) {
 	guardReady := r.reportGuard(ctx, s, inv.guard())
 	ds := inv.agents()
@@ -113,6 +113,7 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 	}
 
 	r.retryMissingPods(ctx, s, ds, time.Now())
+	r.continueStalledUpdate(ctx, s, ds)
 
 	enough, remaining := enoughAgentsReady(ds, inv.observedAt)
 	s.requeueAfter(remaining)

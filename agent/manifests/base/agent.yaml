@@ -11,14 +11,11 @@ spec:
       app.kubernetes.io/name: aether-agent
   updateStrategy:
     type: RollingUpdate
-    # Surge, so that the new agent is Ready and takes over the CNI socket before the old one exits. Pods
-    # can then start throughout an update. Both agents share the same host ports, so the container must
-    # not declare `ports`: the scheduler would not place both on one node.
+    # Stop the old agent first. A second agent would preempt a running Pod on every Node that is full.
     rollingUpdate:
-      maxSurge: 10%
-      maxUnavailable: 0
-  # The old agent may answer the new agent's probes, so a broken new agent shows only by restarting.
-  # Wait long enough to notice that, or it would replace the working agent on every node.
+      maxSurge: 0
+      maxUnavailable: 10%
+  # Wait long enough to notice a new agent that crashes after its start, before the next Nodes are updated.
   minReadySeconds: 5
   template:
     metadata:

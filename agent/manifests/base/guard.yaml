@@ -11,6 +11,12 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: aether-guard
+  # Replace one replica at a time, so that a full cluster has room for the new one.
+  strategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxSurge: 0
+      maxUnavailable: 1
   template:
     metadata:
       labels:
@@ -19,7 +25,7 @@ spec:
         cluster.x-k8s.io/drain: skip
     spec:
       serviceAccountName: aether-guard
-      priorityClassName: system-cluster-critical
+      priorityClassName: aether-guard
       terminationGracePeriodSeconds: 10
       nodeSelector:
         kubernetes.io/os: linux
@@ -102,3 +108,13 @@ spec:
   selector:
     matchLabels:
       app.kubernetes.io/name: aether-guard
+---
+# The guard's Pods are scheduled before all waiting workloads, but stop no running Pod. With a system priority
+# class, a new replica would preempt a Pod in a full cluster, while the old replica is still terminating.
+apiVersion: scheduling.k8s.io/v1
+kind: PriorityClass
+metadata:
+  name: aether-guard
+value: 1000000000
+preemptionPolicy: Never
+description: Schedules Aether's guard first, without preempting other Pods.

@@ -38,6 +38,7 @@ var builtInKinds = func() meta.RESTMapper {
 		{"apps", []string{"DaemonSet", "Deployment"}, nil},
 		{"policy", []string{"PodDisruptionBudget"}, nil},
 		{"rbac.authorization.k8s.io", []string{"Role", "RoleBinding"}, []string{"ClusterRole", "ClusterRoleBinding"}},
+		{"scheduling.k8s.io", nil, []string{"PriorityClass"}},
 	}
 	var versions []schema.GroupVersion
 	for _, group := range groups {

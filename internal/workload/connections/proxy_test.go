@@ -164,7 +164,7 @@ func TestCachesOfAQuietClusterSendFewRequestsInADay(t *testing.T) {
 	const gateWatches = 2
 	for name, c := range map[string]struct{ aetherWatches, limit int }{
 		"a gate":            {0, 4750},
-		"a gate and Aether": {13, 7300},
+		"a gate and Aether": {14, 7490},
 	} {
 		t.Run(name, func(t *testing.T) {
 			test(t, func(f *fixture) {

@@ -143,7 +143,7 @@ func node() *corev1.Node {
 // because the DaemonSet controller checks only once after that time, which can be too early for some Pods.
 func aetherAddon() *v1alpha1.AetherAddon {
 	patch := func(kind, name, spec string) v1alpha1.Patch {
-		return v1alpha1.Patch{Patch: fmt.Sprintf("{apiVersion: apps/v1, kind: %s, metadata: {name: %s, namespace: %s}, spec: {%s: {rollingUpdate: {maxSurge: 100%%}}}}",
+		return v1alpha1.Patch{Patch: fmt.Sprintf("{apiVersion: apps/v1, kind: %s, metadata: {name: %s, namespace: %s}, spec: {%s: {rollingUpdate: {maxSurge: 100%%, maxUnavailable: 0}}}}",
 			kind, name, agent.Namespace, spec)}
 	}
 	return &v1alpha1.AetherAddon{

@@ -111,7 +111,7 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 		Eventually(rolledOut(ctx)).Should(Succeed())
 	})
 
-	It("are not tainted by an upgrade, or by an update whose agents do not start", func(ctx SpecContext) {
+	It("are not tainted by an upgrade, and only one is tainted by an update whose agents do not start", func(ctx SpecContext) {
 		By("electing the new guard before all agents are replaced")
 		install(ctx, "agent/manifests/"+manifests.Base)
 		r := lead(ctx)
@@ -129,10 +129,22 @@ var _ = Describe("Ten Nodes that run the previous release of Aether", Ordered, e
 		image := agents.Spec.Template.Spec.Containers[0].Image
 		use(broken)
 		Eventually(pods(ctx, agent.Name)).Should(ContainElement(HaveField("Spec.Containers", ContainElement(HaveField("Image", broken)))))
-		expectNoneClosed(ctx, r)
+		tainted := func(g Gomega) (names []string) {
+			r.clock.Step(grace)
+			for _, node := range nodes {
+				r.reconcile(ctx, node.Name)
+				if len(taints(ctx, node)(g)) > 0 {
+					names = append(names, node.Name)
+				}
+			}
+			return names
+		}
+		Eventually(tainted).Should(HaveLen(1))
+		Consistently(tainted).Should(HaveLen(1))
+
+		By("reverting the update")
 		use(image)
 		Eventually(rolledOut(ctx)).Should(Succeed())
-		expectNoneClosed(ctx, r)
 	})
 
 	It("can all be drained together, even if no replacement guard can start", func(ctx SpecContext) {

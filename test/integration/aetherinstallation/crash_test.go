@@ -49,7 +49,7 @@ type crashInjector struct {
 
 // needed lists the resources that Aether's Pods depend on. One loop writes them all, so one crash covers them.
 var needed = []string{
-	"clusterrolebindings", "clusterroles", "resourcequotas", "rolebindings", "roles", "serviceaccounts",
+	"clusterrolebindings", "clusterroles", "priorityclasses", "resourcequotas", "rolebindings", "roles", "serviceaccounts",
 	"validatingadmissionpolicies", "validatingadmissionpolicybindings",
 }
 

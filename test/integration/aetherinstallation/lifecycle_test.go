@@ -334,7 +334,7 @@ var _ = Describe("Aether in a workload cluster", func() {
 	})
 
 	It("stops blocking the rollout after ten minutes if only one Node is down", expectations.Periodic, func() {
-		addNode(one, down, "linux")
+		addNode(one, down, "linux", corev1.Taint{Key: corev1.TaintNodeUnreachable, Effect: corev1.TaintEffectNoSchedule})
 		change(i, func(i *v1alpha1.AetherInstallation) { i.Spec.Images.Agent = "another" })
 		Eventually(expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)).Should(Equal("1 of 2 Nodes have no Ready agent; down: the Node is not Ready"))
 		Expect(i.Status.ReadyGeneration).To(BeNumerically("<", i.Generation))

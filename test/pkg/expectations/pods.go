@@ -83,6 +83,26 @@ func BlockDrain(ctx context.Context, c client.Client, pods ...*corev1.Pod) {
 // their target Node and other Pods to defaultNode, marks a Pod Ready if starts returns true, and removes
 // terminating Pods.
 func SimulatePods(ctx context.Context, c client.WithWatch, defaultNode string, starts func(*corev1.Pod) bool) {
+	watchAetherPods(ctx, c, func(pod *corev1.Pod) {
+		bindPod(ctx, c, pod, defaultNode)
+		runPod(ctx, c, pod, starts)
+	})
+}
+
+// SimulateKubelets is like SimulatePods for a cluster with a real scheduler. A terminating Pod keeps its room on the Node
+// for a moment, so that the scheduler meets its replacement first.
+func SimulateKubelets(ctx context.Context, c client.WithWatch, starts func(*corev1.Pod) bool) {
+	const shutdownTime = 300 * time.Millisecond
+	watchAetherPods(ctx, c, func(pod *corev1.Pod) {
+		if pod.DeletionTimestamp != nil {
+			time.AfterFunc(shutdownTime, func() { runPod(ctx, c, pod, starts) })
+			return
+		}
+		runPod(ctx, c, pod, starts)
+	})
+}
+
+func watchAetherPods(ctx context.Context, c client.WithWatch, handle func(*corev1.Pod)) {
 	// Restart the watch when it ends, for example after an API server outage.
 	go wait.UntilWithContext(ctx, func(ctx context.Context) {
 		pods, err := c.Watch(ctx, &corev1.PodList{}, client.InNamespace(agent.Namespace))
@@ -91,22 +111,28 @@ func SimulatePods(ctx context.Context, c client.WithWatch, defaultNode string, s
 		}
 		for event := range pods.ResultChan() {
 			if pod, ok := event.Object.(*corev1.Pod); ok && event.Type != watch.Deleted {
-				runPod(ctx, c, pod, defaultNode, starts)
+				handle(pod)
 			}
 		}
 	}, 100*time.Millisecond)
 }
 
-func runPod(ctx context.Context, c client.Client, pod *corev1.Pod, defaultNode string, starts func(*corev1.Pod) bool) {
+func bindPod(ctx context.Context, c client.Client, pod *corev1.Pod, node string) {
+	if pod.DeletionTimestamp != nil || pod.Spec.NodeName != "" {
+		return
+	}
+
+	if owner := metav1.GetControllerOf(pod); owner != nil && owner.Kind == "DaemonSet" {
+		node = pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms[0].MatchFields[0].Values[0]
+	}
+	_ = c.SubResource("binding").Create(ctx, pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: node}})
+}
+
+func runPod(ctx context.Context, c client.Client, pod *corev1.Pod, starts func(*corev1.Pod) bool) {
 	switch {
 	case pod.DeletionTimestamp != nil:
 		_ = c.Delete(ctx, pod, client.GracePeriodSeconds(0))
-	case pod.Spec.NodeName == "":
-		if owner := metav1.GetControllerOf(pod); owner != nil && owner.Kind == "DaemonSet" {
-			defaultNode = pod.Spec.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms[0].MatchFields[0].Values[0]
-		}
-		_ = c.SubResource("binding").Create(ctx, pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: defaultNode}})
-	case pod.Status.Phase != corev1.PodRunning && starts(pod):
+	case pod.Spec.NodeName != "" && pod.Status.Phase != corev1.PodRunning && starts(pod):
 		before := client.MergeFrom(pod.DeepCopy())
 		pod.Status.Phase = corev1.PodRunning
 		pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
