@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
@@ -66,6 +67,10 @@ func trimNode(in any) (any, error) {
 	}
 
 	kept.Annotations = gate.TaintAnnotations(node) // They show which taints are temporary, and so only delay the agent.
+	if gate.IsOpen(node) {
+		metav1.SetMetaDataAnnotation(&kept.ObjectMeta, v1alpha1.OpenForAnnotation, node.Annotations[v1alpha1.OpenForAnnotation])
+	}
+
 	kept.ManagedFields = nil
 	return kept, nil
 }

@@ -47,7 +47,7 @@ const nodeNameField = "spec.nodeName"
 const (
 	// AgentNotReadyEvent: the guard added the startup taint because the Node is new, has rebooted or has no Ready agent.
 	AgentNotReadyEvent = "AgentNotReady"
-	// HeldOpenEvent: the Node has no Ready agent, but the guard did not add the startup taint. The message gives the reason.
+	// HeldOpenEvent: the Node has no Ready agent, but the guard leaves it without the startup taint. The message gives the reason.
 	HeldOpenEvent = "HeldOpen"
 	// AgentNotMeantEvent: the guard removed the startup taint because the agent DaemonSet no longer targets the Node.
 	AgentNotMeantEvent = "AgentNotMeant"
@@ -80,7 +80,7 @@ type Reconciler struct {
 
 // Reconcile evaluates one Node and adds or removes the startup taint if needed.
 // The agent normally removes the taint. The guard removes only a taint that it added, and only if the DaemonSet no
-// longer targets the Node.
+// longer targets the Node, or the manager has opened the Node.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
 	if err := r.initialize(ctx); err != nil {
 		return ctrl.Result{}, err
@@ -176,11 +176,11 @@ func (r *Reconciler) evaluate(ctx context.Context, name string) (*gate.Input, ga
 	return in, d, nil
 }
 
-// setPolicyAndCounts fills in the cluster-wide inputs of a decision: the policy with the maxClosed limit, the Node
-// counts, and whether the agents are down in the whole cluster.
+// setPolicyAndCounts fills in the cluster-wide inputs of a decision: the policy with the maxClosed limit, and the Node
+// counts.
 func (r *Reconciler) setPolicyAndCounts(in *gate.Input) {
 	in.Policy = cmp.Or(r.MaxClosed, &DefaultMaxClosed).policy()
-	in.Counts, in.ClusterOutage = r.store.Summarize(in.Policy, in.Now)
+	in.Counts = r.store.Counts()
 }
 
 // readNodeAndPods reads a Node and then its Pods. An agent becomes Ready first and then removes the
@@ -198,6 +198,7 @@ func (r *Reconciler) readNodeAndPods(ctx context.Context, reader client.Reader, 
 	}
 
 	in.Node = node
+	in.GivesWay = gate.IsOpen(node)
 	in.Agents = nil
 
 	ds := &appsv1.DaemonSet{}
@@ -247,6 +248,9 @@ func (r *Reconciler) updateTaint(ctx context.Context, in *gate.Input, cause gate
 	}
 
 	switch {
+	case d.Remove && d.Phase == gate.PhaseGivingWay:
+		r.recorder.Event(in.Node, corev1.EventTypeWarning, HeldOpenEvent, explain(*in, d))
+		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", explain(*in, d))
 	case d.Remove:
 		r.recorder.Event(in.Node, corev1.EventTypeNormal, AgentNotMeantEvent, explain(*in, d))
 		ctrl.LoggerFrom(ctx).Info("Removed the startup taint", "details", explain(*in, d))

@@ -28,6 +28,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
@@ -104,8 +106,7 @@ func TestReconcileMarksBootHandledAfterWrite(t *testing.T) {
 	g.Expect(events.Events).To(Receive(ContainSubstring("The Node has rebooted")))
 	s, _ := r.store.Get(NewNode())
 	g.Expect(s.Startup.NeedsTaint(Now)).To(BeFalse())
-	all, _ := r.store.Summarize(DefaultMaxClosed.policy(), Now)
-	g.Expect(all).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
+	g.Expect(r.store.Counts()).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
 }
 
 func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
@@ -165,6 +166,8 @@ func withoutAgents(count int, funcs interceptor.Funcs) (*Reconciler, []*corev1.N
 	return r, nodes
 }
 
+var twentyPercent = Share{intstr.FromString("20%")}
+
 func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
 	g := NewWithT(t)
 	var writes atomic.Int32
@@ -175,6 +178,8 @@ func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
 			return c.Patch(ctx, o, patch, options...)
 		},
 	})
+
+	r.MaxClosed = &twentyPercent
 
 	var workers errgroup.Group
 	for _, node := range nodes {
@@ -187,22 +192,37 @@ func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
 	g.Expect(writes.Load()).To(BeEquivalentTo(1))
 }
 
-// maxClosed does not apply to rebooted Nodes, so the guard would otherwise taint the whole cluster over time.
-func TestReconcileTaintsNoRebootedNodeDuringAClusterOutage(t *testing.T) {
-	for outage, want := range map[time.Duration]bool{gate.OutageDelay - time.Second: true, gate.OutageDelay: false} {
-		g := NewWithT(t)
-		r, nodes := withoutAgents(5, interceptor.Funcs{})
-		g.Expect(r.Reconcile(t.Context(), requestFor(nodes[0].Name))).Error().NotTo(HaveOccurred())
-		r.Clock = clocktesting.NewFakeClock(Now.Add(outage))
-
-		rebooted := nodes[1]
-		rebooted.Status.NodeInfo.BootID = "b"
-		g.Expect(r.client.Status().Update(t.Context(), rebooted)).To(Succeed())
-		r.store.Observe(gate.Aether, rebooted, r.Clock.Now())
-		g.Expect(r.Reconcile(t.Context(), requestFor(rebooted.Name))).Error().NotTo(HaveOccurred())
-		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(rebooted), rebooted)).To(Succeed())
-		g.Expect(gate.Tainted(rebooted)).To(Equal(want), "after %s", outage)
+func TestReconcileTaintsEveryNodeWithoutAnAgentHoweverLongAllAreDown(t *testing.T) {
+	g := NewWithT(t)
+	r, nodes := withoutAgents(6, interceptor.Funcs{})
+	for i, node := range nodes {
+		r.Clock = clocktesting.NewFakeClock(Now.Add(time.Duration(i) * time.Hour))
+		g.Expect(r.Reconcile(t.Context(), requestFor(node.Name))).Error().NotTo(HaveOccurred())
+		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+		g.Expect(gate.Tainted(node)).To(BeTrue(), node.Name)
 	}
+}
+
+func TestReconcileRemovesItsTaintOnlyWhileTheNodeIsOpen(t *testing.T) {
+	g := NewWithT(t)
+	r, nodes := withoutAgents(1, interceptor.Funcs{})
+	node := nodes[0]
+	isTaintedWith := func(annotations map[string]string) bool {
+		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+		node.Annotations = annotations
+		g.Expect(r.client.Update(t.Context(), node)).To(Succeed())
+		r.store.Observe(gate.Aether, node, Now)
+
+		g.Expect(r.Reconcile(t.Context(), requestFor(node.Name))).Error().NotTo(HaveOccurred())
+		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
+		return gate.Tainted(node)
+	}
+
+	open := map[string]string{v1alpha1.OpenForAnnotation: "the webhook"}
+	g.Expect(isTaintedWith(nil)).To(BeTrue())
+	g.Expect(isTaintedWith(open)).To(BeFalse())
+	g.Expect(isTaintedWith(open)).To(BeFalse(), "the taint must not return")
+	g.Expect(isTaintedWith(nil)).To(BeTrue())
 }
 
 func TestSyncHistoryFailsIfTheRequestTimesOut(t *testing.T) {

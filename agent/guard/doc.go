@@ -23,24 +23,27 @@ limitations under the License.
 // taint based on the same signal, so the two never undo each other's writes. The function gate.Decide
 // holds all of these rules.
 //
-// The guard never removes the taint from an eligible Node. However, a patch or an upgrade can make a
+// The agent removes the taint from an eligible Node. However, a patch or an upgrade can make a
 // gated Node ineligible, and then no agent is left to remove the taint. In that case the guard removes
 // its own taint after the grace period. It leaves a taint without timeAdded in place, because another
 // user or controller added that one and might add it again.
 //
+// After a night without workers, a webhook that must admit the agent's Pod may itself wait for a Node. The
+// manager then opens the new Node with an annotation. While the Node has it, the guard adds no taint, and
+// removes its own.
+//
 // # The maxClosed limit
 //
-// If many agents fail together, they usually share a cause, and tainting every Node would only make
-// the cluster unschedulable. The guard therefore stops tainting Nodes for missing agents once the
-// number of gated Nodes reaches the maxClosed limit. It counts each taint as soon as it is written,
+// By default, the guard taints every Node that lacks an agent. With a lower maxClosed, it stops tainting
+// Nodes for missing agents once the number of gated Nodes reaches that limit.
+// It counts each taint as soon as it is written,
 // without waiting for the watch, because many grace periods can end at the same time. Only the leader
 // adds these taints, and only after it has evaluated every Node: two replicas that count independently
 // would exceed the limit.
 //
-// New and rebooted Nodes are tainted regardless of the limit, but count toward it. If no agent has
-// been Ready anywhere for 10 minutes, the guard adds no taints at all. A Node that is older than the
-// DaemonSet is not tainted until it has had a Ready agent, so installing Aether never takes an existing
-// Node out of service.
+// New and rebooted Nodes are tainted regardless of the limit, but count toward it. A Node that is older
+// than the DaemonSet is not tainted until it has had a Ready agent, so installing Aether never takes an
+// existing Node out of service.
 //
 // # Replicas and restarts
 //

@@ -30,7 +30,7 @@ type Share struct{ intstr.IntOrString }
 
 // DefaultMaxClosed is the default for the maximum number of Nodes that the guard taints when their agents
 // fail.
-var DefaultMaxClosed = Share{intstr.FromString("20%")}
+var DefaultMaxClosed = Share{intstr.FromString("100%")}
 
 // MarshalText implements encoding.TextMarshaler, so that a Share can be used as a flag value.
 func (s Share) MarshalText() ([]byte, error) { return []byte(s.String()), nil }

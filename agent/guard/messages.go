@@ -22,16 +22,19 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 // explain returns the message for the Event and the log entry about a decision, or "" if there is nothing to report.
 func explain(in gate.Input, d gate.Decision) string {
 	switch {
+	case d.Remove && d.Phase == gate.PhaseGivingWay:
+		return "Removed the startup taint because the Node needs " + in.Node.Annotations[v1alpha1.OpenForAnnotation] + " to start"
 	case d.Remove:
 		return "Removed the startup taint because the aether-agent DaemonSet has not targeted this Node since " + formatTime(d.State.IneligibleSince)
 	case d.State.HeldOpenBy != "":
-		// The maxClosed limit is reached, all agents are down, or the Node predates Aether and never had a Ready agent.
+		// The maxClosed limit is reached, or the Node predates Aether and never had a Ready agent.
 		return fmt.Sprintf("%s. The startup taint was not added because %s. %s", missingAgentMessage(d), heldOpenCause(in, d.Phase), heldOpenRemedy)
 	case d.AddReason == gate.ReasonNewNode:
 		return "The Node is new and is tainted until its Aether agent is Ready. It was first seen at " + formatTime(d.State.Startup.At)
@@ -46,14 +49,10 @@ func explain(in gate.Input, d gate.Decision) string {
 
 // heldOpenCause explains why the guard leaves a Node untainted although its agent is missing.
 func heldOpenCause(in gate.Input, p gate.Phase) string {
-	switch p {
-	case gate.PhaseClusterOutage:
-		return "no Node in the cluster has a Ready agent"
-	case gate.PhaseNeverReady:
+	if p == gate.PhaseNeverReady {
 		return "the Node is older than the agent DaemonSet and has never had a Ready agent"
-	default:
-		return fmt.Sprintf("%d of %d Nodes already have the taint, and the maxClosed limit is %s", in.Counts.GatedNodes, in.Counts.Nodes, in.MaxGated.String())
 	}
+	return fmt.Sprintf("%d of %d Nodes already have the taint, and the maxClosed limit is %s", in.Counts.GatedNodes, in.Counts.Nodes, in.MaxGated.String())
 }
 
 // heldOpenRemedy is the troubleshooting advice in the Event for a Node that has no Ready agent but was not

@@ -53,14 +53,13 @@ func TestExplain(t *testing.T) {
 		{missing(), noPod},
 		{missing(AgentPod(ReadyForAnHour(), DeletedAt(Now)), AgentPod()), since + "Pod agent is being deleted, Pod agent is not Ready"},
 		{heldOpen(gate.PhaseNeverReady), notAdded + "the Node is older than the agent DaemonSet and has never had a Ready agent. " + heldOpenRemedy},
-		{heldOpen(gate.PhaseClusterOutage), notAdded + "no Node in the cluster has a Ready agent. " + heldOpenRemedy},
 		{heldOpen(gate.PhaseLimitReached), notAdded + "2 of 10 Nodes already have the taint, and the maxClosed limit is 20%. " + heldOpenRemedy},
 		{gate.Decision{AddReason: gate.ReasonReboot, State: started},
 			"The Node has rebooted and is tainted until its Aether agent is Ready. The reboot was detected at 2026-12-24T12:00:00Z"},
 		{gate.Decision{AddReason: gate.ReasonNewNode, State: started},
 			"The Node is new and is tainted until its Aether agent is Ready. It was first seen at 2026-12-24T12:00:00Z"},
 	} {
-		in := gate.Input{Policy: DefaultMaxClosed.policy(), Counts: gate.Counts{Nodes: 10, GatedNodes: 2}}
+		in := gate.Input{Policy: twentyPercent.policy(), Counts: gate.Counts{Nodes: 10, GatedNodes: 2}}
 		NewWithT(t).Expect(explain(in, row.decision)).To(Equal(row.want))
 	}
 }

@@ -34,8 +34,8 @@ var (
 	longestGated = prometheus.NewDesc("aether_guard_longest_gated_seconds",
 		"Age in seconds of the oldest startup taint on any Node, or 0 if no Node has the taint. A Node counts only since it was last unreachable.", nil, nil)
 	heldOpenNodes = prometheus.NewDesc("aether_guard_held_open_nodes",
-		"Number of Nodes that have no Ready agent but were not tainted, by reason: MaxClosed (the maxClosed limit is reached), "+
-			"NothingServes (no Node has a Ready agent) or NeverServed (the Node has never had a Ready agent).", []string{"reason"}, nil)
+		"Number of Nodes that have no Ready agent but were not tainted, by reason: MaxClosed (the maxClosed limit is reached) "+
+			"or NeverServed (the Node has never had a Ready agent).", []string{"reason"}, nil)
 )
 
 func init() {
@@ -64,7 +64,7 @@ func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
 	nodes, longest, held := r.store.GatedStats(r.Clock.Now())
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))
 	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest.Seconds())
-	for _, label := range []gate.Phase{gate.PhaseLimitReached, gate.PhaseClusterOutage, gate.PhaseNeverReady} {
+	for _, label := range []gate.Phase{gate.PhaseLimitReached, gate.PhaseNeverReady} {
 		metrics <- prometheus.MustNewConstMetric(heldOpenNodes, prometheus.GaugeValue, float64(held[label]), string(label))
 	}
 }

@@ -122,7 +122,7 @@ func newWorld(t *testing.T, seed uint64) *world {
 		clock:  clocktesting.NewFakeClock(Now), events: record.NewFakeRecorder(100), shown: map[string]*corev1.Node{}, closed: map[string]bool{},
 	}
 	w.guard, _ = leading(w.server, w.server)
-	w.guard.Clock, w.guard.recorder = w.clock, w.events
+	w.guard.Clock, w.guard.recorder, w.guard.MaxClosed = w.clock, w.events, &twentyPercent
 	for range 1 + w.IntN(20) {
 		w.join()
 	}
@@ -263,8 +263,7 @@ func (w *world) settle() {
 		closed += len(node.Spec.Taints)
 	}
 	w.Expect(closed).To(Equal(fifth(len(w.nodes))))
-	all, _ := w.guard.store.Summarize(DefaultMaxClosed.policy(), w.clock.Now())
-	w.Expect(all).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
+	w.Expect(w.guard.store.Counts()).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
 }
 
 // fifth returns 20% of nodes, rounded up.

@@ -127,7 +127,7 @@ func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 }
 
 // nodeChanged reports whether an update of a cached Node can change a decision. The cache keeps only the annotations
-// that show whether a taint is temporary.
+// that show whether a taint is temporary, and whether the Node is open.
 func nodeChanged(before, after *corev1.Node) bool {
 	return gate.NodeChanged(before, after) || !maps.Equal(before.Annotations, after.Annotations)
 }

@@ -129,10 +129,10 @@ type AetherGuard struct {
 	// +kubebuilder:validation:Maximum=5
 	Replicas *int32 `json:"replicas,omitempty"`
 
-	// maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
-	// does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
-	// rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
-	// count toward it.
+	// maxClosed limits how many Nodes the guard taints when agents fail. The other Nodes keep accepting
+	// Pods, which cannot start or run without Aether. The value is a number of Nodes or a percentage,
+	// which is rounded up. Defaults to 100%. New and rebooted Nodes are tainted regardless of the limit,
+	// but count toward it.
 	// +optional
 	// +kubebuilder:validation:XValidation:rule=`type(self) == int ? self >= 0 && self <= 100000 : self.matches(r'^(100|[1-9]?[0-9])%$')`,message=`must be a number of nodes, such as 2, or a percentage, such as 20%`
 	MaxClosed *intstr.IntOrString `json:"maxClosed,omitempty"`

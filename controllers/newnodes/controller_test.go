@@ -157,6 +157,19 @@ func TestReconcileOpensANodeOnlyWhileAWebhookThatIsDownRejectsTheAgent(t *testin
 	}
 }
 
+func TestReconcileOpensAReadyNodeThatTheGuardHasTaintedWhileAWebhookIsDown(t *testing.T) {
+	f := newFixture(t)
+	f.installAether()
+	f.admissionErr = apierrors.NewInternalError(errors.New("failed calling webhook"))
+	f.register("a", gate.Aether.AddTaint(f.clock.Now()))
+	f.setReady("a")
+	f.Expect(f.stateAfter(0)).To(HavePrefix("open for the webhook"))
+
+	f.admissionErr = nil
+	f.stateAfter(openPollInterval)
+	f.Expect(gate.IsOpen(f.node("a"))).To(BeFalse())
+}
+
 func TestReconcileEndsAHoldAMinuteAfterItHasSeenTheNodeReady(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
 		"the Node gets no provider ID": func(*fixture) {},

@@ -154,7 +154,7 @@ func mayNeedStep(node *corev1.Node, now time.Time) bool {
 	case isGated(node):
 		return isStarting(node) || isNew(node, now)
 	default:
-		return isStarting(node) && isNew(node, now)
+		return isNew(node, now) && (isStarting(node) || gate.Aether.TaintedByGate(node))
 	}
 }
 

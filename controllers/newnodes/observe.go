@@ -120,6 +120,10 @@ func (r *Reconciler) addNeeds(ctx context.Context, s scope, shared *reads, found
 		agents = r.Gates.MissingAgents(s.key(), node.Name)
 	}
 
+	if s.hasAether && isRecent && gate.Aether.TaintedByGate(node) { // The guard gives way as a NodeGate does.
+		agents = append(agents, gate.AetherDaemonSet)
+	}
+
 	isProtected := gate.Tainted(node) || taints.IsHeldOnRequest(node) // A running guard adds Aether's taint at once.
 	awaitsFirstPods := isRecent && (isStarting(node) || gate.IsOpen(node))
 	if s.hasAether && awaitsFirstPods && !isProtected {

@@ -249,7 +249,7 @@ func (c *gatedCluster) input(g *runningGate, node *corev1.Node) gate.Input {
 	in.PeerReady = g.store.HasReadyPeer(in.State)
 	in.PeersUnknown = !g.store.Initialized.Load()
 	in.ClusterDaemonSets = g.clusterDaemonSets
-	in.Counts, _ = g.store.Summarize(g.policy, in.Now)
+	in.Counts = g.store.Counts()
 	for _, ds := range g.daemonSets {
 		in.Agents = append(in.Agents, c.conn.agentOn(node, ds))
 	}

@@ -268,9 +268,8 @@ var conditionSections = []section{{
 		"Aether emits these Events for Nodes in the workload cluster.",
 }, {
 	text: "### Guard Events\n\n" +
-		"The guard holds a Node open if the `maxClosed` limit is reached (`MaxClosed`), or if the Node is older than the installation and has never\n" +
-		"had a Ready agent (`NeverServed`). If at least three Nodes should run an agent and none has been Ready for 10 minutes (`NothingServes`),\n" +
-		"it also holds new and rebooted Nodes open.",
+		"The guard holds a Node open if the `maxClosed` limit that you have set is reached (`MaxClosed`), or if the Node is older than the installation\n" +
+		"and has never had a Ready agent (`NeverServed`). It also opens a new Node for a webhook that must admit the agent's Pod.",
 	id:    "Reasons of the guard's Events on a Node",
 	block: "guard.HeldOpenEvent",
 }, {

@@ -69,17 +69,16 @@ type Phase string
 
 // Some values of Phase are labels of the metric aether_guard_held_open_nodes.
 const (
-	PhaseNotTolerated  Phase = "NotTolerated"
-	PhaseNotEligible   Phase = "NotMeant"
-	PhaseAgentReady    Phase = "Serving"
-	PhaseClusterOutage Phase = "NothingServes"
-	PhaseExpired       Phase = "Expired"
-	PhaseNeverReady    Phase = "NeverServed"
-	PhaseGivingWay     Phase = "GivingWay"
-	PhaseStarting      Phase = "Starting"
-	PhaseNodeNotReady  Phase = "NodeNotReady"
-	PhaseMissing       Phase = "Missing"
-	PhaseLimitReached  Phase = "MaxClosed"
+	PhaseNotTolerated Phase = "NotTolerated"
+	PhaseNotEligible  Phase = "NotMeant"
+	PhaseAgentReady   Phase = "Serving"
+	PhaseExpired      Phase = "Expired"
+	PhaseNeverReady   Phase = "NeverServed"
+	PhaseGivingWay    Phase = "GivingWay"
+	PhaseStarting     Phase = "Starting"
+	PhaseNodeNotReady Phase = "NodeNotReady"
+	PhaseMissing      Phase = "Missing"
+	PhaseLimitReached Phase = "MaxClosed"
 )
 
 // Decision is the result of evaluating one Node.
@@ -142,10 +141,6 @@ func (in Input) choosePhase(d *Decision, agents []Agent, graceLeft time.Duration
 		d.Phase = PhaseNotEligible
 	case d.State.AgentReady:
 		d.Phase = PhaseAgentReady
-	case in.ClusterOutage:
-		// No Node has had a Ready agent for OutageDelay, so the guard assumes a cluster-wide fault and stops tainting.
-		d.Phase = PhaseClusterOutage
-		d.RequeueAfter = RecheckInterval
 	case d.State.Startup.expired: // A NodeGate's deadline has passed, and the Node has not been ready since.
 		d.Phase = PhaseExpired
 	case !in.Held && in.wasInUseBeforeRequirement(d.State, agents):
@@ -186,7 +181,7 @@ func (in Input) markHeldOpen(d *Decision, graceLeft time.Duration) {
 	}
 
 	// In these phases, a Node whose agent is missing stays untainted. It counts as held open after its grace period.
-	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseClusterOutage, PhaseNeverReady, PhaseLimitReached}, d.Phase)
+	exempt := slices.Contains([]Phase{PhaseNotTolerated, PhaseNeverReady, PhaseLimitReached}, d.Phase)
 	if exempt && !d.State.MissingSince.IsZero() {
 		if graceLeft > 0 {
 			d.RequeueAfter = Sooner(d.RequeueAfter, graceLeft)
@@ -229,7 +224,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 // decideRemoval determines whether to remove the taint from a gated Node, or when to evaluate it again.
 func (in Input) decideRemoval(d Decision) (remove bool, requeueAfter time.Duration) {
 	addedByGate := in.Key.TaintedByGate(in.Node)
-	guardMayRemove := addedByGate && d.Phase == PhaseNotEligible
+	guardMayRemove := addedByGate && (d.Phase == PhaseNotEligible || d.Phase == PhaseGivingWay)
 	if in.IsAetherGuard && !guardMayRemove {
 		// The guard removes only its own taint, and only if no agent will. If another controller added the taint,
 		// that controller would probably add it back.

@@ -36,21 +36,20 @@ var calm = Counts{Nodes: 10}
 // startupTaint is the taint that the guard adds.
 var startupTaint = corev1.Taint{Key: TaintKey, Value: TaintValue, Effect: TaintEffect}
 
-// defaultPolicy is the guard's default Policy.
+// defaultPolicy is the Policy of a guard with a limit.
 var defaultPolicy = AetherPolicy(intstr.FromString("20%"))
 
 // aetherInput describes an Input of the guard, which has at most one DaemonSet.
 type aetherInput struct {
-	node          *corev1.Node
-	daemonSet     *appsv1.DaemonSet
-	pods          []corev1.Pod
-	state         NodeState
-	counts        Counts
-	clusterOutage bool
+	node      *corev1.Node
+	daemonSet *appsv1.DaemonSet
+	pods      []corev1.Pod
+	state     NodeState
+	counts    Counts
 }
 
 func decide(a aetherInput) Decision {
-	in := Input{Policy: defaultPolicy, Node: a.node, State: a.state, Counts: a.counts, ClusterOutage: a.clusterOutage, Now: Now}
+	in := Input{Policy: defaultPolicy, Node: a.node, State: a.state, Counts: a.counts, Now: Now}
 	if a.daemonSet != nil {
 		in.Agents = []Agent{NewAgent(a.daemonSet, a.pods)}
 	}
@@ -87,7 +86,6 @@ func TestDecideUsesTheFirstMatchingRule(t *testing.T) {
 		}, PhaseStarting, "", false},
 		{"the Node has not been tainted since the boot", func(f *aetherInput) { f.state.Startup.tainted = false }, PhaseStarting, ReasonReboot, false},
 		{"the Node is older than the DaemonSet and never had a Ready agent", func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, "", false},
-		{"no agent is Ready in the cluster", func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, "", false},
 		{"the agent has turned Ready since the boot", func(f *aetherInput) {
 			f.pods = []corev1.Pod{AgentPod(WithReadiness(corev1.ConditionTrue, Now))}
 		}, PhaseAgentReady, "", false},
@@ -118,7 +116,6 @@ func TestDecideHoldsNodeOpenForEachCause(t *testing.T) {
 		held   bool
 	}{
 		"no agent was ever Ready on the Node": {func(f *aetherInput) { f.state.EverReady = false }, PhaseNeverReady, true},
-		"no agent is Ready in the cluster":    {func(f *aetherInput) { f.clusterOutage = true }, PhaseClusterOutage, true},
 		"maxClosed is reached":                {func(f *aetherInput) { f.counts.GatedNodes = 2 }, PhaseLimitReached, true},
 		"the Node is not Ready": {func(f *aetherInput) {
 			f.node = NewNode(WithTaints(corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoExecute}))

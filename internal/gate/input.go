@@ -41,8 +41,8 @@ type Input struct {
 
 	// InReadyHistory is true if any guard replica has recorded that the Node once had a Ready agent.
 	InReadyHistory bool
-	// ClusterOutage is true if the guard has seen no Ready agent in the whole cluster for OutageDelay or longer.
-	ClusterOutage bool
+	// GivesWay is true while the Node is open for a Pod that it needs to start, such as a webhook or the operator of its CNI.
+	GivesWay bool
 
 	// The remaining fields are set only for a NodeGate.
 
@@ -50,8 +50,6 @@ type Input struct {
 	DaemonSetMissing bool
 	// NotTolerated is true if the taint would block a Pod that is needed to remove it.
 	NotTolerated bool
-	// GivesWay is true while the Node is open for a Pod that it needs to start, such as the operator of its CNI.
-	GivesWay bool
 	// Held is true if the Node still has the pending taint.
 	Held bool
 	// PeerReady is the result of [Store.HasReadyPeer].

@@ -47,7 +47,7 @@ func nodeGateInput() Input {
 func TestDecideForANodeGate(t *testing.T) {
 	allReady := func(in *Input) { in.Agents[1] = agentWith(WithReadiness(corev1.ConditionTrue, Ago(time.Second))) }
 	rebooted := func(in *Input) { in.State.Startup = Startup{At: Now, Reason: ReasonReboot} }
-	overdue := func(in *Input) { in.State.Startup.since = Ago(OutageDelay) }
+	overdue := func(in *Input) { in.State.Startup.since = Ago(DefaultDeadline) }
 	for _, row := range []struct {
 		name   string
 		change func(*Input)
@@ -70,7 +70,7 @@ func TestDecideForANodeGate(t *testing.T) {
 		{"the Node is open for a Pod that it needs", func(in *Input) { in.GivesWay = true; rebooted(in) }, PhaseGivingWay, "", false},
 		{"the deadline has passed", overdue, PhaseMissing, ReasonAgentMissing, false},
 		{"the deadline has passed without a ready peer", func(in *Input) { overdue(in); in.PeerReady = false }, PhaseExpired, "", true},
-		{"the timeout has passed", func(in *Input) { overdue(in); in.Timeout = OutageDelay }, PhaseExpired, "", true},
+		{"the timeout has passed", func(in *Input) { overdue(in); in.Timeout = DefaultDeadline }, PhaseExpired, "", true},
 		{"the timeout has not passed", func(in *Input) { overdue(in); in.Timeout, in.PeerReady = time.Hour, false }, PhaseMissing, ReasonAgentMissing, false},
 		{"the bound Pod does not tolerate a later taint", func(in *Input) {
 			in.Node.Spec.Taints, in.Agents[1].Pods[0].bound = []corev1.Taint{Key("workload").Taint()}, true

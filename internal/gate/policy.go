@@ -31,6 +31,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
+// DefaultDeadline is how long a Node waits for a NodeGate without a timeout.
+const DefaultDeadline = 10 * time.Minute
+
 // Policy holds the settings of one gate.
 type Policy struct {
 	Key         Key
@@ -87,7 +90,7 @@ func NodeGatePolicy(g *v1alpha1.NodeGate) (p Policy, err error) {
 }
 
 // Deadline returns how long a Node waits before a NodeGate may release it without evidence.
-func (p Policy) Deadline() time.Duration { return cmp.Or(p.Timeout, OutageDelay) }
+func (p Policy) Deadline() time.Duration { return cmp.Or(p.Timeout, DefaultDeadline) }
 
 // Exclusion explains why the user has excluded a Node from a NodeGate, or returns "".
 func (p Policy) Exclusion(node *corev1.Node) string {
@@ -106,7 +109,7 @@ func (p Policy) Exclusion(node *corev1.Node) string {
 	return ""
 }
 
-// IsOpen reports whether the NodeGates must give way to a Pod that the Node needs to start.
+// IsOpen reports whether the NodeGates and the guard must give way to a Pod that the Node needs to start.
 func IsOpen(node *corev1.Node) bool { return node.Annotations[v1alpha1.OpenForAnnotation] != "" }
 
 // Applies reports whether the gate applies to a Node on which the given agents should run.

@@ -78,22 +78,12 @@ type NodeState struct {
 	EventEmitted bool
 }
 
-const (
-	// OutageDelay is how long no Node may have a Ready agent before the guard assumes a cluster-wide fault and
-	// stops tainting. The delay allows for a cluster that scales up from zero, where several Nodes join before
-	// the first agent is Ready. It is also a NodeGate's default deadline for each Node.
-	OutageDelay = 10 * time.Minute
-	// outageMinNodes is how many Ready Nodes must lack an agent before the guard assumes such a fault.
-	outageMinNodes = 3
-)
-
 // Counts counts the Ready Nodes that should run an agent. Unready and unreachable Nodes are
 // excluded, so that the loss of a zone does not distort the MaxGated limit for the other Nodes.
 type Counts struct {
 	Nodes int
-	// GatedNodes counts the Nodes with the startup taint, regardless of who added it. ReadyNodes counts
-	// the Nodes with a Ready agent.
-	GatedNodes, ReadyNodes int
+	// GatedNodes counts the Nodes with the startup taint, regardless of who added it.
+	GatedNodes int
 }
 
 // HasNotReadyTaint reports whether Kubernetes has tainted the Node as not ready or unreachable.
@@ -113,9 +103,6 @@ func (c *Counts) add(s NodeState, delta int) {
 	if s.Tainting || !s.GatedSince.IsZero() {
 		c.GatedNodes += delta
 	}
-	if s.AgentReady {
-		c.ReadyNodes += delta
-	}
 }
 
 // Store holds the in-memory state of every Node. It is safe for concurrent use.
@@ -125,11 +112,9 @@ type Store struct {
 
 	mu    sync.Mutex
 	nodes map[string]NodeState
-	// counts holds the totals for the nodes map. noAgentSince is the time since which no Node has had a Ready
-	// agent. It is zero if too few Nodes should run an agent.
-	counts       Counts
-	noAgentSince time.Time
-	peers        peerCounts
+	// counts holds the totals for the nodes map.
+	counts Counts
+	peers  peerCounts
 	// reportedPeers is a copy of peers from the last time that PeersChanged returned true.
 	reportedPeers peerCounts
 }
@@ -270,22 +255,11 @@ func (s *NodeState) ForgetTaint() {
 	s.removing = false
 }
 
-// Summarize returns the Node counts. For the guard, it also returns whether the whole cluster has been without a
-// Ready agent for OutageDelay or longer. The first call that finds all agents down starts that delay.
-func (store *Store) Summarize(policy Policy, now time.Time) (_ Counts, clusterOutage bool) {
+// Counts returns the Node counts.
+func (store *Store) Counts() Counts {
 	store.mu.Lock()
 	defer store.mu.Unlock()
-
-	allAgentsDown := store.counts.Nodes >= outageMinNodes && store.counts.ReadyNodes <= 0
-	if !policy.IsAetherGuard || !allAgentsDown {
-		store.noAgentSince = time.Time{}
-		return store.counts, false
-	}
-
-	if store.noAgentSince.IsZero() {
-		store.noAgentSince = now
-	}
-	return store.counts, now.Sub(store.noAgentSince) >= OutageDelay
+	return store.counts
 }
 
 // Get returns a Node's state. It returns false if no Node with this name and UID has been observed.

@@ -105,7 +105,7 @@ func TestStoreCountsWritesBeforeWatchEvents(t *testing.T) {
 	g := NewWithT(t)
 	var m Store
 	count := func() Counts {
-		all, _ := m.Summarize(defaultPolicy, Now)
+		all := m.Counts()
 		return all
 	}
 	m.Observe(Aether, NewNode(version("9")), Now)
@@ -180,36 +180,6 @@ func TestStoreRejectsStaleUpdate(t *testing.T) {
 	s, _ := m.Get(NewNode())
 	g.Expect(s.evaluated).To(BeFalse())
 	g.Expect(s.Startup).To(Equal(Startup{At: Now, Reason: ReasonReboot}))
-}
-
-func TestStoreDetectsClusterOutage(t *testing.T) {
-	g := NewWithT(t)
-	var m Store
-	add := func(name string, agentReady bool) {
-		node := NewNode(WithUID(types.UID(name)), func(n *corev1.Node) { n.Name = name })
-		m.Observe(Aether, node, Now)
-		before, _ := m.Get(node)
-		after := before
-		after.Eligible, after.AgentReady = true, agentReady
-		m.CompareAndSwap(name, before, after)
-	}
-	clusterOutage := func(d time.Duration) bool {
-		_, nothing := m.Summarize(defaultPolicy, Now.Add(d))
-		return nothing
-	}
-	add("a", false)
-	add("b", false)
-	g.Expect(clusterOutage(0)).To(BeFalse())
-	g.Expect(clusterOutage(time.Hour)).To(BeFalse(), "two Nodes are too few for an outage")
-	add("c", false)
-	g.Expect(clusterOutage(time.Hour)).To(BeFalse())
-	g.Expect(clusterOutage(time.Hour + OutageDelay - 1)).To(BeFalse())
-	g.Expect(clusterOutage(time.Hour + OutageDelay)).To(BeTrue())
-	add("d", true)
-	g.Expect(clusterOutage(2 * time.Hour)).To(BeFalse())
-	add("d", false)
-	g.Expect(clusterOutage(3 * time.Hour)).To(BeFalse())
-	g.Expect(clusterOutage(4 * time.Hour)).To(BeTrue())
 }
 
 func TestNodeChangedIgnoresHeartbeats(t *testing.T) {

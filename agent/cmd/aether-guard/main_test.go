@@ -33,7 +33,7 @@ func TestFlagsKeepTheirNamesAndDefaults(t *testing.T) {
 	flags := map[string]string{}
 	(&options{}).flags().VisitAll(func(f *flag.Flag) { flags[f.Name] = f.DefValue })
 	NewWithT(t).Expect(flags).To(Equal(map[string]string{
-		"log-level": "INFO", "max-closed": "20%", "metrics-bind-address": ":8080", "version": "false",
+		"log-level": "INFO", "max-closed": "100%", "metrics-bind-address": ":8080", "version": "false",
 	}))
 }
 

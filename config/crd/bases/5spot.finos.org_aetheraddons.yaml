@@ -304,10 +304,10 @@ spec:
                     - type: integer
                     - type: string
                     description: |-
-                      maxClosed limits how many Nodes the guard taints when agents fail, so that a cluster-wide fault
-                      does not make every Node unschedulable. The value is a number of Nodes or a percentage, which is
-                      rounded up. Defaults to 20%. New and rebooted Nodes are tainted regardless of the limit, but
-                      count toward it.
+                      maxClosed limits how many Nodes the guard taints when agents fail. The other Nodes keep accepting
+                      Pods, which cannot start or run without Aether. The value is a number of Nodes or a percentage,
+                      which is rounded up. Defaults to 100%. New and rebooted Nodes are tainted regardless of the limit,
+                      but count toward it.
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of nodes, such as 2, or a percentage,

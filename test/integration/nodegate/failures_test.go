@@ -45,7 +45,7 @@ var _ = Describe("A NodeGate that meets a problem", func() {
 		Eventually(gated(plain)).Should(BeTrue())
 		Expect(gated(registered)(Default)).To(BeTrue())
 		expectations.Create(ctx, workload.Client, expectations.NewPod("operator", ""), func(p *corev1.Pod) { p.Namespace, p.Spec.Tolerations = daemonSet.Namespace, nil })
-		advance(gate.OutageDelay)
+		advance(gate.DefaultDeadline)
 		Eventually(gated(registered)).Should(BeFalse())
 		Eventually(gated(plain)).Should(BeFalse())
 		Eventually(ready(nodeGate)).Should(Equal("False/NoReadyPods"))
