@@ -54,7 +54,7 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 		if s.currentRelease { // Only a Cluster that is on the current release has tried the desired image.
 			desired[agents] = withWorkingImage(desired[agents], s.snapshot)
 		}
-		desired[agents], err = withUninstallLimit(desired[agents], inv, findAgents(rendered), s.snapshot)
+		desired[agents], err = withHandover(desired[agents])
 		return desired, err
 	}
 

@@ -53,6 +53,8 @@ const (
 
 	// failedCreate is the reason of the Event that a workload controller emits if it cannot create a Pod.
 	failedCreate = "FailedCreate"
+	// nodeNotReady is the cause for a Pod whose Node is down.
+	nodeNotReady = "the Node is not Ready"
 )
 
 // diagnosis is the last known reason why a workload's Pods are not Ready. Pods and Events are polled,
@@ -207,6 +209,8 @@ func listWorkloadPods(ctx context.Context, live client.Reader, workloadName stri
 // explainPods returns the most common reason why a workload's Pods are not Ready, prefixed with one of
 // the affected Nodes.
 func explainPods(workloadName string, pods []corev1.Pod, events map[string]corev1.Event, unreadyNodes sets.Set[string]) string {
+	occupied := nodesWithPod(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName != "" })
+
 	var newest metav1.Time
 	unready, nodesByCause := 0, map[string][]string{}
 	for i := range pods {
@@ -217,6 +221,15 @@ func explainPods(workloadName string, pods []corev1.Pod, events map[string]corev
 		if gate.IsAgentReady(pod) || !pod.DeletionTimestamp.IsZero() {
 			continue
 		}
+
+		// An uninstall Pod is meant to wait for the agent on its Node. Only a Node that is down never ends that wait.
+		if node := gate.NodeOf(pod); isWaitingUninstaller(pod) && occupied.Has(node) {
+			if unreadyNodes.Has(node) {
+				nodesByCause[nodeNotReady] = append(nodesByCause[nodeNotReady], node)
+			}
+			continue
+		}
+
 		unready++
 		if cause := stableMessage(explainPod(pod, events, unreadyNodes)); cause != "" {
 			nodesByCause[cause] = append(nodesByCause[cause], cmp.Or(pod.Spec.NodeName, pod.Name))
@@ -266,7 +279,7 @@ func explainPod(pod *corev1.Pod, events map[string]corev1.Event, unreadyNodes se
 	}
 
 	if unreadyNodes.Has(pod.Spec.NodeName) {
-		return "the Node is not Ready"
+		return nodeNotReady
 	}
 	return gate.PastFailure(pod)
 }

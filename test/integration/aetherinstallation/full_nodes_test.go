@@ -136,4 +136,30 @@ var _ = Describe("Aether on full Nodes, with a real scheduler", Ordered, func() 
 		awaitRollout()
 		expectNoneStopped(Default)
 	})
+
+	It("keeps all agents while a quota rejects the uninstall and Nodes leave, and is uninstalled once the quota is gone", func() {
+		// Aether's Pods have no CPU limit, which this quota requires.
+		quota := expectations.Quota(ctx, full.Client, agent.Namespace, "team", corev1.ResourceList{corev1.ResourceLimitsCPU: resource.MustParse("8")})
+		Eventually(func() error {
+			pod := expectations.NewPod("probe", "")
+			pod.Namespace = agent.Namespace
+			return full.Client.Create(ctx, pod, client.DryRunAll)
+		}).Should(MatchError(ContainSubstring("failed quota: team")))
+		pool := addNodes("pool-", 5)
+
+		Expect(env.Client.Delete(ctx, i)).To(Succeed())
+		message := expectations.Message(ctx, env.Client, i, v1alpha1.ReadyCondition)
+		Eventually(message).Should(And(ContainSubstring("failed quota: team"), ContainSubstring("exempt the namespace aether-system")))
+		for _, node := range pool {
+			expectations.Delete(ctx, full.Client, node)
+		}
+		Eventually(expectations.Get(ctx, env.Client, i)).Should(HaveField("Status.Agents.Desired", HaveValue(BeEquivalentTo(6))))
+		Consistently(readyAgents).Should(Equal(6))
+		Expect(message(Default)).NotTo(ContainSubstring("new Pods cannot start"))
+
+		expectations.Delete(ctx, full.Client, quota)
+		Eventually(expectations.Gone(ctx, env.Client, i)).Should(BeTrue(), dumpStatus(i))
+		Expect(remainingObjects(full.Workload)).To(BeEmpty())
+		expectNoneStopped(Default)
+	})
 })
