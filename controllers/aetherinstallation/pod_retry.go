@@ -39,7 +39,7 @@ const (
 // After a quota or a policy has rejected a Pod, the DaemonSet controller backs off for up to 1000 seconds, and does not
 // notice when the cause is gone. Until then, the Node starts no Pods. Any change to the DaemonSet ends that wait.
 func (r *Reconciler) retryMissingPods(ctx context.Context, s *scope, ds *appsv1.DaemonSet, now time.Time) {
-	if ds.Status.CurrentNumberScheduled >= ds.Status.DesiredNumberScheduled {
+	if !awaitsDaemonSetController(ds, s.deleting) {
 		s.state.nextPodRetry = time.Time{}
 		return
 	}
@@ -54,6 +54,17 @@ func (r *Reconciler) retryMissingPods(ctx context.Context, s *scope, ds *appsv1.
 		}
 	}
 	s.requeueAfter(s.state.nextPodRetry.Sub(now))
+}
+
+// awaitsDaemonSetController reports whether the rollout can continue only once Kubernetes syncs the DaemonSet again.
+func awaitsDaemonSetController(ds *appsv1.DaemonSet, uninstalling bool) bool {
+	st := ds.Status
+	lacksPods := st.CurrentNumberScheduled < st.DesiredNumberScheduled
+	// The status does not count the Pods that an uninstall creates beside the agents.
+	mayLackUninstallPods := uninstalling && st.UpdatedNumberScheduled < st.DesiredNumberScheduled
+	// The DaemonSet controller checks only once whether minReadySeconds has passed, which can be too early.
+	awaitsMinReadySeconds := st.NumberAvailable < st.NumberReady
+	return lacksPods || mayLackUninstallPods || awaitsMinReadySeconds
 }
 
 // touch changes a DaemonSet without changing its spec or the fields that the manager applies.

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	appsv1 "k8s.io/api/apps/v1"
 )
 
 func TestRetryMissingPodsTouchesTheDaemonSetOnlyWhileANodeLacksItsPod(t *testing.T) {
@@ -51,9 +52,8 @@ func TestRetryMissingPodsTouchesTheDaemonSetOnlyWhileANodeLacksItsPod(t *testing
 func TestReconcileRetriesTheRejectedPodsOfAnUninstall(t *testing.T) {
 	f := newInstalledFixture(t)
 	f.uninstall()
-	f.deleteAgentPods()
 	ds := f.agents()
-	ds.Status.CurrentNumberScheduled, ds.Status.UpdatedNumberScheduled = 0, 0
+	ds.Status.UpdatedNumberScheduled = 0 // The agent still runs.
 	f.Expect(f.live.Status().Update(f.ctx, ds)).To(Succeed())
 
 	state, _ := f.reconciler.states.Load(key)
@@ -62,4 +62,20 @@ func TestReconcileRetriesTheRejectedPodsOfAnUninstall(t *testing.T) {
 	f.reconcile()
 	f.Expect(f.agents().Annotations).To(HaveKey(retriedAtAnnotation))
 	f.Expect(f.agentWrites).To(Equal(writes), "the annotation is no drift")
+}
+
+func TestAwaitsDaemonSetControllerOnlyIfAnotherSyncCanContinueAnUpdate(t *testing.T) {
+	for name, row := range map[string]struct {
+		current, ready, available int32
+		want                      bool
+	}{
+		"the new Pod was rejected":          {2, 2, 2, true},
+		"the new agent is not available":    {3, 3, 2, true},
+		"the new agent does not turn Ready": {3, 2, 2, false},
+	} {
+		ds := &appsv1.DaemonSet{Status: appsv1.DaemonSetStatus{
+			DesiredNumberScheduled: 3, CurrentNumberScheduled: row.current, NumberReady: row.ready, NumberAvailable: row.available,
+		}}
+		NewWithT(t).Expect(awaitsDaemonSetController(ds, false)).To(Equal(row.want), name)
+	}
 }
