@@ -186,4 +186,6 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		expectations.Delete(ctx, env.Client, i)
 		Expect(south.hasAether()).To(BeFalse())
 	})
+
+	It("is upgraded, updated, rolled back and uninstalled on a full Node, and stops no Pod", func() { goThroughLifeCycle(south) })
 })

@@ -48,6 +48,7 @@ var (
 	env                *environment.Environment
 	ctx                context.Context
 	north, south, west *site
+	restart            func(whileStopped ...func())
 )
 
 func TestAddon(t *testing.T) { expectations.Run(t, "AetherAddon on real nodes") }
@@ -64,7 +65,7 @@ var _ = BeforeSuite(func(setup SpecContext) {
 	})
 	Expect(err).NotTo(HaveOccurred())
 	DeferCleanup(func() { Expect(env.Stop()).To(Succeed()) })
-	expectations.StartManager(env, environment.ManagerOptions{})
+	restart = expectations.StartRestartableManager(env, environment.ManagerOptions{})
 	north, south, west = newSite("north"), newSite("south"), newSite("west")
 	for _, s := range []*site{north, south, west} {
 		Eventually(func() (err error) {
