@@ -41,7 +41,7 @@ const (
 	// after the schedule first required it. The message gives the cause.
 	NodeMissingReason = "NodeMissing"
 	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
-	// detach timeouts. The message describes what blocks the deletion.
+	// detach timeouts. A wait without a limit counts as 0. The message describes what blocks the deletion.
 	HostNotDeletedReason = "HostNotDeleted"
 	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
 	// cause. This is a warning, and lasts until a Node is usable again.

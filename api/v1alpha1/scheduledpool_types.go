@@ -94,7 +94,7 @@ type ScheduledPoolSpec struct {
 	// +optional
 	TakeOver bool `json:"takeOver,omitempty"`
 
-	// nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
+	// nodeDrainTimeout limits the drain of the Node of each Machine that the schedule removes. It
 	// applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
 	// is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
 	// required if outside is 0, unless machinePool is set.

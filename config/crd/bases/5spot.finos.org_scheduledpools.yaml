@@ -237,7 +237,7 @@ spec:
                 type: string
               nodeDrainTimeout:
                 description: |-
-                  nodeDrainTimeout limits how long Cluster API drains the Node of a Machine that the schedule removes. It
+                  nodeDrainTimeout limits the drain of the Node of each Machine that the schedule removes. It
                   applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
                   is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
                   required if outside is 0, unless machinePool is set.
@@ -815,7 +815,7 @@ spec:
                   whenDisabled:
                     description: |-
                       whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
-                      a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                      and a pool wakes and does not shrink. With Stop, they shut down as at the end of a
                       window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
                       Defaults to Keep.
                     enum:

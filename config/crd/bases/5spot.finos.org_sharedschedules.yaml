@@ -478,7 +478,7 @@ spec:
               whenDisabled:
                 description: |-
                   whenDisabled determines what happens while enabled is false. With Keep, an existing Machine keeps running,
-                  a hibernated pool wakes, and other pools keep their replicas. With Stop, they shut down as at the end of a
+                  and a pool wakes and does not shrink. With Stop, they shut down as at the end of a
                   window. If both this schedule and the SharedSchedule in ref are disabled, Stop on either takes precedence.
                   Defaults to Keep.
                 enum:

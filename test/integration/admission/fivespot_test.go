@@ -160,13 +160,13 @@ var _ = Describe("A manifest for 5-Spot's v1alpha1", func() {
 		})
 	}
 
-	It("has 5-Spot's defaults", func(ctx context.Context) {
+	It("has 5-Spot's defaults, except for the drain timeout", func(ctx context.Context) {
 		object := parse(fiveSpotNulls)
 		Expect(admin.Create(ctx, object, client.DryRunAll)).To(Succeed())
 		spec := object.Object["spec"].(map[string]any)
 		Expect(spec).To(HaveKeyWithValue("priority", BeNumerically("==", 50)))
 		Expect(spec).To(HaveKeyWithValue("gracefulShutdownTimeout", "5m"))
-		Expect(spec).To(HaveKeyWithValue("nodeDrainTimeout", "5m"))
+		Expect(spec).NotTo(Or(HaveKey("nodeDrainTimeout"), HaveKey("nodeVolumeDetachTimeout")), "a default timeout would override disruption budgets")
 		Expect(spec).To(HaveKeyWithValue("killSwitch", false))
 		Expect(spec["schedule"]).To(HaveKeyWithValue("timezone", "UTC"))
 
