@@ -241,14 +241,13 @@ func (w *world) checkWorkIsProtected() {
 	}
 	waited := time.Since(w.stopSeen)
 	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
-	lookedUp := w.kind == withoutControlPlane || !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= duration(spec.NodeDrainTimeout)
+	lookedUp := w.kind == withoutControlPlane || !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= w.drainTimeout()
 	w.require(lookedUp, guarantee, "Cluster API has not found the Node, so it skips the drain")
 	for _, skip := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
 		w.require(!metav1.HasAnnotation(m.ObjectMeta, skip), guarantee, "the Machine has the annotation %s", skip)
 	}
 	w.require(spec.MachineTemplate == nil || metav1.HasAnnotation(m.ObjectMeta, hook), guarantee, "the Machine lacks its pre-drain hook")
-	drain := time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds) * time.Second
-	w.require(drain == duration(spec.NodeDrainTimeout), guarantee, "the Machine has a drain timeout of %s", drain)
+	w.require(drainTimeoutOf(m) == w.drainTimeout(), guarantee, "the Machine has a drain timeout of %s", drainTimeoutOf(m))
 }
 
 func (w *world) checkTaintsHaveOneOwner() {
@@ -325,7 +324,7 @@ func (w *world) checkItConverges() {
 	const guarantee = "It converges"
 	limit := duration(w.sm().Spec.GracefulShutdownTimeout)
 	if w.mayHaveUnknownNode() {
-		limit += duration(w.sm().Spec.NodeDrainTimeout)
+		limit += w.drainTimeout()
 	}
 	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, limit) || exceeds(w.idleSince, 3*time.Minute)
 	if w.kind == withoutControlPlane {

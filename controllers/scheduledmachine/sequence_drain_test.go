@@ -17,6 +17,7 @@ limitations under the License.
 package scheduledmachine_test
 
 import (
+	"cmp"
 	"errors"
 	"testing"
 	"testing/synctest"
@@ -122,8 +123,24 @@ func (w *world) requestsReclaim() bool {
 
 const (
 	podGracePeriod = time.Minute
-	volumeTimeout  = 30 * time.Minute
+	// noLimit outlasts every sequence.
+	noLimit = 100_000 * time.Hour
 )
+
+func (w *world) drainTimeout() time.Duration {
+	return cmp.Or(duration(cmp.Or(w.sm().Spec.NodeDrainTimeout, "0s")), noLimit)
+}
+
+func (w *world) volumeTimeout() time.Duration {
+	if w.drainTimeout() == noLimit {
+		return noLimit
+	}
+	return 30 * time.Minute
+}
+
+func drainTimeoutOf(m *clusterv1.Machine) time.Duration {
+	return cmp.Or(time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second, noLimit)
+}
 
 // needsMoreTime reports whether the drain must continue past nodeDrainTimeout, because a Pod is still terminating or
 // the Pods cannot be listed.
@@ -136,9 +153,9 @@ func (w *world) needsMoreTime() bool {
 // seconds for a last attempt after each timeout.
 func (w *world) isDrainOverdue() bool {
 	const attempt = 10 * time.Second
-	limit := w.gracePeriod() + duration(w.sm().Spec.NodeDrainTimeout) + attempt
+	limit := w.gracePeriod() + w.drainTimeout() + attempt
 	if !w.drainable.neededTime.IsZero() && !exceeds(w.drainable.neededTime, attempt) {
-		limit += volumeTimeout
+		limit += w.volumeTimeout()
 	}
 	hasNewNode := w.node() != nil && !exceeds(w.node().CreationTimestamp.Time, limit)
 	return w.isReclaimed() || exceeds(w.drainable.since, limit) && !hasNewNode
@@ -157,14 +174,14 @@ func (w *world) checkNodeWasDrained() {
 		return
 	}
 	const guarantee = "Work is protected"
-	w.require(!w.hasVolume() || time.Since(w.leavingSeen) >= volumeTimeout, guarantee, "a volume is attached, and did not get its time to detach")
+	w.require(!w.hasVolume() || time.Since(w.leavingSeen) >= w.volumeTimeout(), guarantee, "a volume is attached, and did not get its time to detach")
 	if get[corev1.Pod](w.workload) == nil {
 		return
 	}
-	timeout := duration(w.sm().Spec.NodeDrainTimeout)
+	timeout := w.drainTimeout()
 	waited := min(time.Since(w.leavingSeen)-w.gracePeriod(), time.Since(w.node().CreationTimestamp.Time))
 	w.require(waited >= timeout, guarantee, "the Node runs a Pod, and its drain lasted only %s", waited)
-	if waited >= timeout+volumeTimeout {
+	if waited >= timeout+w.volumeTimeout() {
 		return
 	}
 	w.require(w.node().Spec.Unschedulable, guarantee, "the Node runs a Pod, and is not cordoned")

@@ -268,6 +268,43 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 	}
 }
 
+func TestDrainWithoutATimeoutKeepsItsHostAndReportsIt(t *testing.T) {
+	for name, kind := range map[string]clusterKind{"Cluster API drains": withControlPlane, "the manager drains": withoutControlPlane} {
+		for _, timeout := range []string{"", "0s"} {
+			runLossExample(t, name+" with the timeout "+timeout, kind, func(g Gomega, w *world) {
+				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = timeout })
+				w.budgetBlocks = true
+				g.Expect(w.verdictAfter(109 * time.Minute)).To(HavePrefix("Progressing/ShuttingDown"))
+				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*set spec.nodeDrainTimeout"))
+				g.Expect(get[corev1.Pod](w.workload)).To(HaveField("DeletionTimestamp", BeNil()))
+
+				w.budgetBlocks = false
+				g.Expect(w.verdictAfter(5 * time.Minute)).To(MatchRegexp(isOK))
+				g.Expect(w.machine()).To(BeNil())
+			})
+		}
+	}
+}
+
+func TestRestoredMachineWithoutATimeoutWaitsForItsNodeAndReportsIt(t *testing.T) {
+	runLossExample(t, "Cluster API is disconnected", withControlPlane, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "" })
+		w.run(80 * time.Minute)
+		w.disconnected = true
+		w.restore(managementKinds, time.Minute)
+		w.run(25 * time.Minute)
+		g.Expect(conditions.GetReason(w.sm(), v1alpha1.ReadyCondition)).To(Equal(v1alpha1.WaitingForShutdownGraceReason))
+		w.run(30 * time.Minute)
+		g.Expect(w.isTerminating()).To(BeFalse())
+		g.Expect(conditions.Get(w.sm(), v1alpha1.ReadyCondition)).To(And(
+			HaveField("Reason", v1alpha1.HostNotDeletedReason), HaveField("Message", ContainSubstring("has not found its Node"))))
+
+		w.disconnected = false
+		w.run(5 * time.Minute)
+		g.Expect(w.machine()).To(BeNil())
+	})
+}
+
 func TestLongerDrainTimeoutSavesAPodWhileTheScheduleIsDisabled(t *testing.T) {
 	runLossExample(t, "the Machine is terminating", withControlPlane, func(g Gomega, w *world) {
 		w.budgetBlocks = true

@@ -85,7 +85,7 @@ func checkSequences(t *testing.T, kind clusterKind, templatesFrom *v1alpha1.Pool
 
 func runSequence(t *rapid.T, kind clusterKind, templatesFrom *v1alpha1.PoolReference) {
 	spec := v1alpha1.ScheduledMachineSpec{
-		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: pick(t, "20m", "0s", "5m"), NodeDrainTimeout: pick(t, "5m", "1h"),
+		Schedule: everyOtherHour("even"), GracefulShutdownTimeout: pick(t, "20m", "0s", "5m"), NodeDrainTimeout: pick(t, "5m", "1h", ""),
 		ShutdownWhenIdle: pick(t, false, true), ShutdownNotice: pick(t, nil, []string{notice}), KillIfCommands: []string{"game"},
 		NodeTaints: []v1alpha1.NodeTaint{{Key: declaredTaint, Effect: "NoSchedule"}}, TemplatesFrom: templatesFrom,
 	}
@@ -157,7 +157,7 @@ func (w *world) editSteps() map[string]func(*rapid.T) {
 			return s.GracefulShutdownTimeout
 		},
 		"nodeDrainTimeout": func(t *rapid.T, s *spec) any {
-			s.NodeDrainTimeout = pick(t, "5m", "1h")
+			s.NodeDrainTimeout = pick(t, "5m", "1h", "")
 			return s.NodeDrainTimeout
 		},
 		"schedule.enabled":        func(_ *rapid.T, s *spec) any { return toggle(&s.Schedule.Enabled, ptr.To(false)) },

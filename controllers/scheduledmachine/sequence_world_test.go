@@ -403,8 +403,7 @@ func (w *world) isDrainBlocked() bool {
 
 // hasDrainTimedOut counts from the start of the drain, as Cluster API does. A pause of the Machine delays that start.
 func hasDrainTimedOut(m *clusterv1.Machine) bool {
-	timeout := time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds) * time.Second
-	return m.Status.Deletion != nil && time.Since(m.Status.Deletion.NodeDrainStartTime.Time) >= timeout
+	return m.Status.Deletion != nil && time.Since(m.Status.Deletion.NodeDrainStartTime.Time) >= drainTimeoutOf(m)
 }
 
 func (w *world) isNodeReady() bool {

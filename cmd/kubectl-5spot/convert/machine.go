@@ -19,6 +19,7 @@ package convert
 import (
 	"errors"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -38,6 +39,7 @@ func (c *converter) convertMachine(version string, spec map[string]any) error {
 	}
 
 	errs := []error{c.convertMachineSchedule(spec)}
+	convertDrainTimeout(spec)
 	if take(spec, "kata") != nil {
 		errs = append(errs, errors.New("spec.kata is not supported: remove it, and write the containerd drop-in with the files field of the bootstrap configuration"))
 	}
@@ -65,6 +67,20 @@ func (c *converter) convertMachine(version string, spec map[string]any) error {
 		}
 	}
 	return kerrors.NewAggregate(errs)
+}
+
+// convertDrainTimeout keeps the limit of the drain. In FINOS 5-Spot, it defaults to 5m, and 0s ends the drain at once. In
+// this provider, both would mean no limit.
+func convertDrainTimeout(spec map[string]any) {
+	const field = "nodeDrainTimeout"
+	text, _ := spec[field].(string)
+	timeout, err := time.ParseDuration(text)
+	switch {
+	case spec[field] == nil:
+		spec[field] = "5m"
+	case err == nil && timeout == 0:
+		spec[field] = "1s"
+	}
 }
 
 // convertMachineSchedule converts spec.schedule, which is either inline or a reference, and moves spec.enabled

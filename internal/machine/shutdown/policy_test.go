@@ -25,11 +25,23 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestWithTimeoutsIsNeverUnlimited(t *testing.T) {
-	for value, seconds := range map[string][2]int32{"": {300, 1800}, "0s": {1, 1}, "1s": {1, 1}, "90s": {90, 90}, "24h": {86400, 86400}} {
-		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: value, NodeVolumeDetachTimeout: value}
+func TestWithTimeoutsLimitsOnlyTheWaitsThatTheUserLimits(t *testing.T) {
+	for _, row := range []struct {
+		drain, volumes              string
+		drainSeconds, volumeSeconds int32
+	}{
+		{"", "", 0, 0},
+		{"0s", "", 0, 0},
+		{"-5m", "", 0, 0},
+		{"", "90s", 0, 90},
+		{"5m", "", 300, 1800},
+		{"5m", "0s", 300, 0},
+		{"1s", "1s", 1, 1},
+		{"24h", "24h", 86400, 86400},
+	} {
+		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: row.drain, NodeVolumeDetachTimeout: row.volumes}
 		NewWithT(t).Expect(WithTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
-			NodeDrainTimeoutSeconds: &seconds[0], NodeVolumeDetachTimeoutSeconds: &seconds[1],
-		}), value)
+			NodeDrainTimeoutSeconds: &row.drainSeconds, NodeVolumeDetachTimeoutSeconds: &row.volumeSeconds,
+		}), "%+v", row)
 	}
 }

@@ -129,16 +129,11 @@ func ShorterTimeout(a, b time.Duration) time.Duration {
 }
 
 // VolumeTimeout returns how long the volumes of a Machine may take to detach after the drain. Zero means
-// forever. The Machine's own timeout always applies. Without one, the wait is limited if the drain is, because
-// the Pods that outlast a drain never release their volumes.
+// forever. The Machine's own timeout always applies. Without one, the wait is limited if the drain is.
 func (p Policy) VolumeTimeout(machine *clusterv1.Machine) time.Duration {
 	own := machine.Spec.Deletion.NodeVolumeDetachTimeoutSeconds
-	switch {
-	case own != nil:
-		return time.Duration(*own) * time.Second
-	case ptr.Deref(p.DrainTimeout, 0) > 0:
-		return DefaultVolumeTimeout
-	default:
-		return 0
+	if own == nil {
+		return p.defaultVolumeTimeout()
 	}
+	return time.Duration(*own) * time.Second
 }

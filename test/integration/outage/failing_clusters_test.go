@@ -99,7 +99,7 @@ var _ = Describe("With failing workload clusters, the manager", Ordered, Continu
 		}
 		expectations.Edit(ctx, env.Client, ending, func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = environment.NeverOpen()
-			sm.Spec.GracefulShutdownTimeout, sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "0s", "0s", "0s"
+			sm.Spec.GracefulShutdownTimeout, sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "0s", "1s", "1s"
 		})
 	})
 

@@ -37,7 +37,7 @@ var _ = Describe("Deleting a ScheduledMachine", func() {
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(condition(sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/Deleting"))
 		edit(sm, func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "7s", "0s"
+			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "7s", "1s"
 		})
 		Eventually(machine(sm)).Should(HaveField("Spec.Deletion", And(
 			HaveField("NodeDrainTimeoutSeconds", HaveValue(BeEquivalentTo(7))), HaveField("NodeVolumeDetachTimeoutSeconds", HaveValue(BeEquivalentTo(1))))))

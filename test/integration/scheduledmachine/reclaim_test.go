@@ -157,7 +157,7 @@ var _ = Describe("Emergency reclaim", func() {
 		request(waiting, "")
 		request(draining, strings.Repeat("a long reason ", 100))
 		edit(switched, func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "0s", "0s"
+			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "1s", "1s"
 		})
 		for _, sm := range all {
 			Eventually(existingKinds(sm)).Should(BeEmpty())

@@ -113,8 +113,8 @@ func TestRemoveFinalizerFirstRemovesTheTaintOfItsLeftNode(t *testing.T) {
 	}
 }
 
-func TestReleaseLeftNodesWaitsForAnUnreachableClusterUntilTheDrainTimeout(t *testing.T) {
-	g, o := NewWithT(t), NewSnapshot(schedule.Gone, Deleted, ShortDrainTimeout)
+func TestReleaseLeftNodesWaitsForAnUnreachableClusterForFiveMinutes(t *testing.T) {
+	g, o := NewWithT(t), NewSnapshot(schedule.Gone, Deleted, NoDrainTimeout)
 	remote := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 		List: func(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) error {
 			return errors.New("no answer")
@@ -129,7 +129,7 @@ func TestReleaseLeftNodesWaitsForAnUnreachableClusterUntilTheDrainTimeout(t *tes
 	conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeLeftBehindCondition, metav1.ConditionTrue, v1alpha1.NodeWithoutMachineReason, ""))
 	g.Expect(a.releaseLeftNodes(t.Context(), o)).To(MatchError(ContainSubstring("unreachable")))
 
-	o.RealNow = Noon.Add(time.Second)
+	o.RealNow = Noon.Add(5 * time.Minute)
 	g.Expect(a.releaseLeftNodes(t.Context(), o)).To(Succeed())
 	g.Expect(recorder.Events).To(Receive(ContainSubstring("kubectl taint node")))
 }

@@ -51,6 +51,9 @@ func TestDrainFirst(t *testing.T) {
 		"gives up on an unreachable cluster after both timeouts": {[]Change{expired}, unreachable, DeleteMachine},
 		"waits for a stopping Pod":                               {[]Change{ended}, stopping, None},
 		"gives up on a stopping Pod after both timeouts":         {[]Change{expired}, stopping, DeleteMachine},
+		"waits for a blocked Pod without a timeout":              {[]Change{overdue, NoDrainTimeout}, blocked, None},
+		"waits for an unreachable cluster without a timeout":     {[]Change{overdue, NoDrainTimeout}, unreachable, None},
+		"waits for volumes without a timeout":                    {[]Change{expired, NoDrainTimeout}, &drain.Report{PodsAreGone: true}, None},
 		"starts again if the clock was set back":                 {[]Change{DrainedByManager(shutdown.Drain{Started: Noon.Add(time.Hour)})}, nil, StartDrain},
 		"leaves the Node of a paused Machine alone":              {[]Change{started, Annotated("", clusterv1.PausedAnnotation)}, nil, None},
 	} {

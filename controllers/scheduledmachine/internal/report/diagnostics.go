@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -74,7 +75,7 @@ func (b *builder) withDiagnostics(message string, measured *v1alpha1.Outcome) st
 
 // replacementAdvice returns a sentence to append to a message, or "" if the Machine is already leaving or the next one may
 // not work. It uses killSwitch, because `kubectl delete machine` skips the drain in some Clusters. The wait covers the
-// longest timeouts, and the trap unsets killSwitch even if the wait is interrupted.
+// longest timeouts that can be set, and the trap unsets killSwitch even if the wait is interrupted.
 func (in Input) replacementAdvice() string {
 	valid := ptr.Deref(in.Findings.ObjectsValid, metav1.Condition{})
 	mayNotJoin := valid.Reason == v1alpha1.VersionSkewReason || valid.Reason == v1alpha1.ControlPlaneNotStableReason
@@ -146,14 +147,35 @@ func (in Input) deletionRemedy(measured *v1alpha1.Outcome) string {
 	switch {
 	case in.Machine == nil && isOverdue:
 		return finalizerHints(in.ObsoleteChildren()...)
-	case in.Machine == nil || !state.IsDeleting(in.Machine):
+	case in.Machine == nil:
+		return ""
+	case !state.IsDeleting(in.Machine) && isOverdue:
+		return timeoutHint(in.Snapshot)
+	case !state.IsDeleting(in.Machine):
 		return ""
 	case in.Host.Obstacle != nil:
 		return obstacleHint(in.Snapshot)
 	case isOverdue:
-		return finalizerHints(in.Findings.Undeleted...)
+		return timeoutHint(in.Snapshot) + finalizerHints(in.Findings.Undeleted...)
 	}
 	return bullet(in.Findings.Explanation.Remedy)
+}
+
+// timeoutHint names the field that ends the current wait for Pods or volumes, if that wait has no limit.
+func timeoutHint(s state.Snapshot) string {
+	step := conditions.GetReason(s.Machine, clusterv1.MachineDeletingCondition)
+	hasDrainEnded := s.Node.NeedsDrain && !s.CurrentDrain().Ended.IsZero()
+	waitsForVolumes := hasDrainEnded || step == clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	waitsForPods := !hasDrainEnded && (!state.IsDeleting(s.Machine) || step == clusterv1.MachineDeletingDrainingNodeReason)
+
+	timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, s.ScheduledMachine.Spec)
+	switch {
+	case waitsForVolumes && *timeouts.NodeVolumeDetachTimeoutSeconds == 0:
+		return bullet("The wait has no time limit: remove its cause, or set spec.nodeVolumeDetachTimeout to delete the host with its volumes attached")
+	case waitsForPods && *timeouts.NodeDrainTimeoutSeconds == 0:
+		return bullet(shutdown.UnlimitedDrainRemedy)
+	}
+	return ""
 }
 
 // obstacleHint describes the obstacle and its remedy in Cluster API's bullet format. It is empty if there is none.

@@ -9,6 +9,7 @@ spec:
   schedule:
     ref: {name: nights}
   gracefulShutdownTimeout: 0s   # Start the drain as soon as the window closes.
+  nodeDrainTimeout: 5m          # Then return the host to its owner, even if Pods remain.
   nodeTaints:
   - {key: lent, value: "true", effect: NoSchedule}
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: HostConfigTemplate, name: lent-hosts}

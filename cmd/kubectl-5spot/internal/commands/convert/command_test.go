@@ -64,14 +64,17 @@ func deskShared(spec string) string {
 
 const (
 	deskInline    = "schedule: {daysOfWeek: [mon], hoursOfDay: ['9']}"
-	deskConverted = "schedule: {daysOfWeek: [mon], hoursOfDay: ['9'], whenDisabled: Stop}"
+	deskConverted = "schedule: {daysOfWeek: [mon], hoursOfDay: ['9'], whenDisabled: Stop}, nodeDrainTimeout: 5m"
 	deskReference = "schedule: {apiVersion: spotschedules.5spot.finos.org/v1alpha1, kind: TimeBasedSpotSchedule, name: desk}"
 )
 
 var conversions = []struct{ name, in, out, warning string }{
 	{"inline schedule", deskMachine("v1alpha1", deskInline+", kata: null, killIfCommands: [java]"), deskMachine("v1alpha1", deskConverted+", killIfCommands: [java]"), ""},
-	{"reference", deskMachine("v1beta1", deskReference+", enabled: false"), deskMachine("v1alpha1", "schedule: {ref: {name: desk}, enabled: false, whenDisabled: Stop}"),
+	{"reference", deskMachine("v1beta1", deskReference+", enabled: false"), deskMachine("v1alpha1", "schedule: {ref: {name: desk}, enabled: false, whenDisabled: Stop}, nodeDrainTimeout: 5m"),
 		"ScheduledMachine lab/desk: TimeBasedSpotSchedule desk is not in the input"},
+	{"null drain timeout", deskMachine("v1alpha1", deskInline+", nodeDrainTimeout: null"), deskMachine("v1alpha1", deskConverted), ""},
+	{"drain timeout", deskMachine("v1alpha1", deskInline+", nodeDrainTimeout: 1h"), deskMachine("v1alpha1", strings.Replace(deskConverted, "5m", "1h", 1)), ""},
+	{"no wait for the drain", deskMachine("v1alpha1", deskInline+", nodeDrainTimeout: 0m"), deskMachine("v1alpha1", strings.Replace(deskConverted, "5m", "1s", 1)), ""},
 	{"standard kubeconfig", deskMachine("v1alpha1", deskInline+", kubeconfigSecretRef: {name: c-kubeconfig, key: value}"), deskMachine("v1alpha1", deskConverted), ""},
 	{"other kubeconfig", deskMachine("v1alpha1", deskInline+", kubeconfigSecretRef: {name: other}"), deskMachine("v1alpha1", deskConverted), "Secret c-kubeconfig"},
 	{"long process name", deskMachine("v1alpha1", deskInline+", killIfCommands: [jetbrains-toolbox]"),

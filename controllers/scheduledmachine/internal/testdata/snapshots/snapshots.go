@@ -67,6 +67,7 @@ func NewSnapshot(w schedule.Wants, changes ...Change) state.Snapshot {
 func ValidSpec() v1alpha1.ScheduledMachineSpec {
 	return v1alpha1.ScheduledMachineSpec{
 		ClusterName:       "workload",
+		NodeDrainTimeout:  "5m",
 		BootstrapSpec:     &v1alpha1.EmbeddedObject{APIVersion: "bootstrap.cluster.x-k8s.io/v1beta2", Kind: "KubeadmConfig"},
 		InfrastructureRef: &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "DockerMachineTemplate", Name: "t"},
 	}
@@ -148,6 +149,9 @@ func Deleted(o *state.Snapshot) {
 
 // ShortDrainTimeout edits nodeDrainTimeout to one second.
 func ShortDrainTimeout(o *state.Snapshot) { o.ScheduledMachine.Spec.NodeDrainTimeout = "1s" }
+
+// NoDrainTimeout removes nodeDrainTimeout.
+func NoDrainTimeout(o *state.Snapshot) { o.ScheduledMachine.Spec.NodeDrainTimeout = "" }
 
 // GracePeriodExpired edits gracefulShutdownTimeout to zero.
 func GracePeriodExpired(o *state.Snapshot) { o.ScheduledMachine.Spec.GracefulShutdownTimeout = "0s" }
