@@ -43,6 +43,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 // PollInterval is the interval between two attempts. Pods and volumes are not watched.
@@ -145,16 +146,16 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 	}
 
 	report.Running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
-	evictions := v.helper.EvictPods(ctx, pods)
-	report.PodsAreGone = evictions.DrainCompleted()
-	report.IsEvicting = slices.ContainsFunc(evictions.PodsDeletionTimestampSet, isInGracePeriod)
-	for failure := range evictions.PodsFailedEviction {
+	result := v.helper.EvictPods(ctx, pods)
+	report.PodsAreGone = result.DrainCompleted()
+	report.IsEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
+	for failure := range result.PodsFailedEviction {
 		if !refusal.MatchString(failure) {
 			report.IsEvicting = true
 		}
 	}
 
-	report.addObstacle(status.Shorten(evictions.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
+	report.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
 	return nil
 }
 
@@ -197,7 +198,13 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 			if node == nil {
 				return err
 			}
-			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
+
+			sender, err := eviction.NewClient(ctx, d.Nodes.Clusters, key)
+			if err != nil {
+				return err
+			}
+
+			remote := evictingClient{Client: sharingClient{Client: live, cluster: key, reads: &d.reads}, sender: sender}
 			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node)})
 		})
 	})

@@ -54,6 +54,8 @@ type fixture struct {
 	listErr func(client.ObjectList) error
 	// evictionErr is the result of each eviction.
 	evictionErr error
+	// uncomputedPod is the name of a Pod whose disruption budget Kubernetes cannot compute.
+	uncomputedPod string
 	// hangingPod is the name of a Pod whose eviction gets no response.
 	hangingPod string
 
@@ -90,6 +92,9 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 				if pod.GetName() == f.hangingPod {
 					<-ctx.Done()
 					return ctx.Err()
+				}
+				if pod.GetName() == f.uncomputedPod {
+					return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 10)
 				}
 				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
 				return f.evictionErr
@@ -152,6 +157,20 @@ func TestDrainSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).Drain(t.Context(), f.cluster, f.machine, Skips{})
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": nil}))
 	g.Expect(report).To(And(HaveField("Done", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
+}
+
+func TestDrainEvictsTheOtherPodsIfABudgetAsksForARetry(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFixture()
+		f.uncomputedPod = "batch"
+		started := time.Now()
+
+		report := f.drainer(pod("batch"), pod("web-1"), pod("web-2")).Drain(t.Context(), f.cluster, f.machine, Skips{})
+		g.Expect(f.evicted).To(Equal(map[string]*int64{"web-1": nil, "web-2": nil}))
+		g.Expect(report.Obstacle).To(ContainSubstring("Pod jobs/batch: cannot evict pod as it would violate the pod's disruption budget"))
+		g.Expect(time.Since(started)).To(BeZero())
+	})
 }
 
 func TestDrainDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
