@@ -17,11 +17,16 @@ limitations under the License.
 package nodes
 
 import (
+	"context"
+	"errors"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
@@ -29,6 +34,7 @@ import (
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -47,6 +53,60 @@ func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
 	r.Nodes.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
 	state, _ = r.advance(t.Context(), cluster, machine)
 	g.Expect(state.Problem).To(Equal("rejected"), "the manager is still connecting")
+}
+
+func TestAdvanceCountsThePodsOfANodeThatClusterAPIHasNotLinked(t *testing.T) {
+	for name, row := range map[string]struct {
+		node, providerID string
+		want             int32
+	}{
+		"the Node has no provider ID":           {"worker", "", 1},
+		"the Node has just got its provider ID": {"ip-192-0-2-1", "host://1", 1},
+		"the host has not joined":               {"other", "", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			cluster := &clusterv1.Cluster{}
+			cluster.Status.Initialization.InfrastructureProvisioned = new(true)
+			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker"}, Spec: clusterv1.MachineSpec{ProviderID: row.providerID}}
+			machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineNodeReadyCondition, Message: "Waiting for a Node with spec.providerID host://1 to exist"}}
+			scaledown.Shutdown{Stage: scaledown.Closing}.SetOn(&machine.ObjectMeta)
+			r := reconcilerWith(
+				&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: row.node}, Spec: corev1.NodeSpec{ProviderID: row.providerID}},
+				&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Spec: corev1.PodSpec{NodeName: row.node}},
+			)
+
+			state, _ := r.advance(t.Context(), cluster, machine)
+			NewWithT(t).Expect(state.Pods).To(HaveValue(Equal(row.want)), state.Problem)
+		})
+	}
+}
+
+// reconcilerWith returns a Reconciler that uses one fake client for the management and the workload cluster.
+func reconcilerWith(objects ...client.Object) *Reconciler {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme)))
+	// The fake client cannot select metadata by the fields of a spec.
+	listPodMetadata := func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+		selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
+		metadata, isMetadata := list.(*metav1.PartialObjectMetadataList)
+		if !isMetadata || selector == nil {
+			return c.List(ctx, list, options...)
+		}
+
+		node, _ := selector.RequiresExactMatch("spec.nodeName")
+		pods := &corev1.PodList{}
+		err := c.List(ctx, pods, client.MatchingFields{"spec.nodeName": node})
+		for _, pod := range pods.Items {
+			metadata.Items = append(metadata.Items, metav1.PartialObjectMetadata{ObjectMeta: pod.ObjectMeta})
+		}
+		return err
+	}
+	c := fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{List: listPodMetadata}).
+		WithObjects(objects...).WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
+		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
+	return &Reconciler{
+		Client: c, APIReader: c, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, c), Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{},
+	}
 }
 
 func TestHasPendingStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {

@@ -101,10 +101,14 @@ func TestIdleShutdownEndsOnTimeWithoutPodCounts(t *testing.T) {
 	NewWithT(t).Expect(f.Settle()).To(Equal("2 a:Removing b:Reopening c:Reopening"))
 }
 
-func TestIdleShutdownRemovesAMachineWithoutANodeFirst(t *testing.T) {
-	f := ClosingPool(2)
+func TestIdleShutdownRemovesAMachineWithoutANodeFirstOnceACountFindsNoPod(t *testing.T) {
+	g, f := NewWithT(t), ClosingPool(2)
 	f.Machines[2].Status.NodeRef.Name = ""
-	NewWithT(t).Expect(f.Settle()).To(Equal("2 c:Removing"))
+	g.Expect(f.Settle()).To(Equal("3 c:Closing"), "its host can have joined without a provider ID")
+	countPods(f, 0, 0, 1)
+	g.Expect(f.Settle()).To(And(HavePrefix("3"), ContainSubstring("c:Closing")))
+	countPods(f, 0, 0, 0)
+	g.Expect(f.Settle()).To(And(HavePrefix("2"), ContainSubstring("c:Removing")))
 }
 
 func TestIdleShutdownGivesANodeThatOnlyTheManagerKnowsItsGracePeriod(t *testing.T) {
