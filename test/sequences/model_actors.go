@@ -157,7 +157,9 @@ func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*c
 }
 
 func (m *model) Cached(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
-	return &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}, true
+	node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	return node, true
 }
 
 func (m *model) nodeHas(node, annotation string) bool {

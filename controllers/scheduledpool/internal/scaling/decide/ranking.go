@@ -30,15 +30,17 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // Member is a Machine that is not terminating, with its progress toward a shutdown.
 type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
-	// isCordoned is set by [Observed.sortByRank].
-	isCordoned bool
+	// isCordoned and hasUnusableNode are set by [Observed.sortByRank], if the Node is known.
+	isCordoned, hasUnusableNode bool
 }
 
 // Members returns the Machines that are not terminating.
@@ -60,8 +62,11 @@ func (o *Observed) Members() (members []Member) {
 	return members
 }
 
-// isUnusable reports whether a Machine is known to have no Node that accepts Pods.
-func isUnusable(m *clusterv1.Machine) bool {
+// isUnusable reports whether a Machine is known to have no Node that accepts Pods. Its conditions count too, because the
+// Node may be unreadable.
+func (m Member) isUnusable() bool { return m.hasUnusableNode || reportsUnusableNode(m.Machine) }
+
+func reportsUnusableNode(m *clusterv1.Machine) bool {
 	kubeletIsUnreachable := conditions.GetReason(m, clusterv1.MachineNodeReadyCondition) == clusterv1.MachineNodeReadyUnknownReason
 	isUnhealthy := conditions.IsFalse(m, clusterv1.MachineNodeReadyCondition) || conditions.IsFalse(m, clusterv1.MachineHealthCheckSucceededCondition)
 	isGated := conditions.IsTrue(m, v1alpha1.NodeGatedCondition)
@@ -94,20 +99,20 @@ const (
 
 // rank returns the place of the Machine in the order of removal. The lowest rank goes first.
 // The cases are in that order, except for the last three: counted Machines precede uncounted and then protected ones.
-// An unusable Machine has no Node, or one that is unhealthy or gated. A counted Machine has a known number of Pods.
+// An unusable Machine has no Node, or one that is unhealthy or has a startup taint. A counted Machine has a known number of Pods.
 func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
 		return marked
 	case metav1.HasAnnotation(m.Machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
 		return markedByOthers
-	case why == forRemoval && isUnusable(m.Machine): // For taints, the earlier choice wins, so that a short outage moves none.
+	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
 	case m.Stage == scaledown.Closing:
 		return closing
 	case len(m.Notices) > 0:
 		return notified
-	case isUnusable(m.Machine):
+	case m.isUnusable():
 		return unusable
 	case m.Protected: // The Node has the cluster-autoscaler's scale-down-disabled annotation.
 		return protected
@@ -122,9 +127,7 @@ func (m Member) rank(why purpose) rank {
 // notices, the earliest announced drain, a cordon, and then the fewest Pods. A cordon has no rank of its own, because
 // the Node would then be chosen before it is known whether it is protected from a scale-down.
 func (o *Observed) sortByRank(members []Member, why purpose) {
-	for i := range members {
-		members[i].isCordoned = o.hasUnprotectedCordon(members[i].Machine)
-	}
+	o.readNodes(members)
 
 	slices.SortStableFunc(members, func(a, b Member) int {
 		return cmp.Or(
@@ -138,16 +141,22 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 	})
 }
 
-// hasUnprotectedCordon reads the protection from the Node, because a scale-down without a notice or an idle wait records none.
-func (o *Observed) hasUnprotectedCordon(m *clusterv1.Machine) bool {
+// readNodes judges the Node of each member as the pool's status does. It reads the protection of a cordoned Node from that
+// Node, because a scale-down without a notice or an idle wait records none.
+func (o *Observed) readNodes(members []Member) {
 	if o.CachedNode == nil {
-		return false
+		return
 	}
-	node, known := o.CachedNode(m.Status.NodeRef.Name)
-	if !known {
-		return false
+
+	taints := declared.TaintsOf(declared.Sources{Cluster: o.Cluster, Member: o.Pool.Object, Pool: o.Pool}).List
+	for i := range members {
+		m := &members[i]
+		node, known := o.CachedNode(m.Machine.Status.NodeRef.Name)
+		if known && m.Machine.Status.NodeRef.IsDefined() {
+			m.isCordoned = node.Spec.Unschedulable && !shutdown.IsProtected(node)
+			m.hasUnusableNode = !workload.IsUsableExceptForCordon(node, taints)
+		}
 	}
-	return node.Spec.Unschedulable && !shutdown.IsProtected(node)
 }
 
 // worth orders the Nodes of one rank by their Pods. A cordoned Node is worth less than an empty one.
@@ -195,7 +204,7 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 		isSurplus := i < surplus
 		// A shutdown begins with a notice, a taint or the counting of Pods. Reopening means that it was cancelled.
 		hasBegunShutdown := m.Stage != "" && m.Stage != scaledown.Reopening
-		acceptsPods := !m.isCordoned && !isUnusable(m.Machine) // sortByRank ignores the cordon of a Node with scale-down-disabled.
+		acceptsPods := !m.isCordoned && !m.isUnusable() // sortByRank ignores the cordon of a Node with scale-down-disabled.
 		goesFirst := hasBegunShutdown || !acceptsPods
 
 		next := m.Shutdown

@@ -1,0 +1,31 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package workload
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+// IsUsableExceptForCordon applies the rule of [Nodes.WhyUnschedulable] to a Node as if it were not cordoned. A scale-down
+// ranks a cordon separately, because a cordoned Node can run protected Pods.
+func IsUsableExceptForCordon(node *corev1.Node, declared []v1alpha1.NodeTaint) bool {
+	uncordoned := *node
+	uncordoned.Spec.Unschedulable = false
+	return whyUnschedulable(&uncordoned, declared) == ""
+}
