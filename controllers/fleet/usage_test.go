@@ -109,7 +109,7 @@ var situations = map[string]struct {
 	},
 	"disabled schedules": {
 		at: "07:00", change: func(o *office) { o.setSchedules(v1alpha1.Schedule{OnDemand: true, Enabled: new(false)}) },
-		until: "09:00",
+		until: "09:00", used: 3, // The pool wakes, and saves nothing.
 	},
 	"reclaimed host": {
 		at: "07:00", change: func(o *office) {

@@ -75,7 +75,7 @@ func TestPlanStartsEarlyBeforeWindows(t *testing.T) {
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): started 5m early for the window that opens Mon 2026-01-05 09:00 EST.",
 			"2026-01-06T13:50:00Z", "2026-01-05T23:00:00Z"},
 		{"no early start while disabled", disabled, 10 * time.Minute, "", "2026-01-05T13:50:00Z", v1alpha1.DisabledReason,
-			"spec.schedule.enabled is false: its users neither start nor stop Machines, except that a hibernated pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule", never, never},
+			"spec.schedule.enabled is false: its users neither start nor stop Machines, except that a pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			in := Inputs{Own: row.spec, Early: row.early}

@@ -55,7 +55,7 @@ func TestOverrideTakesPrecedenceUntilItExpires(t *testing.T) {
 		{"an unknown state is ignored", office, overrideWithReason("Hibernated", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.InWindowReason,
 			"Active until Mon 2026-01-05 18:00 EST (America/New_York): in daysOfWeek mon-fri with hoursOfDay 9-17.", "2026-01-06T14:00:00Z", "2026-01-05T23:00:00Z"},
 		{"a disabled schedule stays disabled", disabled, overrideWithReason("Started", "2026-01-06T03:00:00Z", ""), "2026-01-05T15:00:00Z", v1alpha1.DisabledReason,
-			"spec.schedule.enabled is false: its users neither start nor stop Machines, except that a hibernated pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule", never, never},
+			"spec.schedule.enabled is false: its users neither start nor stop Machines, except that a pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule", never, never},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			plan := planned(t, Inputs{Own: row.spec, Override: row.override})

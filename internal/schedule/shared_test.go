@@ -89,7 +89,7 @@ func TestPlanPrecedenceWithSharedSchedules(t *testing.T) {
 		{"own exceptions win over all others", "team", own, "2026-12-25T16:00:00Z", v1alpha1.ForcedOnReason,
 			"Active until Sat 2026-12-26 00:00 EST (America/New_York): exceptions[0] forces 2026-12-25 on."},
 		{"the SharedSchedule is disabled", "team", ref("disabled"), "2026-12-21T15:00:00Z", v1alpha1.DisabledReason,
-			"SharedSchedule platform/disabled: spec.enabled is false: its users neither start nor stop Machines, except that a hibernated pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule"},
+			"SharedSchedule platform/disabled: spec.enabled is false: its users neither start nor stop Machines, except that a pool wakes. To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule"},
 		{"the SharedSchedule is missing", "platform", ref("nowhere"), "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,
 			"There is no SharedSchedule nowhere in namespace platform: create it, or correct spec.schedule.ref. Existing Machines keep running and no new ones are created"},
 		{"the SharedSchedule is in an unwatched namespace", "team", ref("nowhere"), "2026-12-21T15:00:00Z", v1alpha1.ScheduleNotFoundReason,

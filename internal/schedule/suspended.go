@@ -51,9 +51,9 @@ const (
 )
 
 var effectsOfDisabling = map[Subject]string{
-	ForSharedSchedule: "its users neither start nor stop Machines, except that a hibernated pool wakes",
+	ForSharedSchedule: "its users neither start nor stop Machines, except that a pool wakes",
 	ForMachine:        "a running Machine keeps running, and no new Machine is created",
-	ForPool:           "a hibernated pool wakes, and other pools keep their size",
+	ForPool:           "a pool wakes, and does not shrink",
 	ForVariable:       "the variable does not scale the pool",
 }
 

@@ -169,10 +169,10 @@ func TestDeletingTheLastScheduleRestoresTheBoundsAndKeepsTheReplicas(t *testing.
 	NewWithT(t).Expect(expectSizes(t, s, "12:00:00 3 in 3-6", "13:01:00 3 in 1-2")).To(ConsistOf(pool.AboveMaximumEvent))
 }
 
-func TestDeletingTheLastScheduleAtNightWarnsThatThePoolStaysEmpty(t *testing.T) {
-	s := settled(1, Size{}, sized(inTheEvening, exactly(1)))
+func TestDeletingTheLastScheduleAtNightGivesThePoolTheSizeOfItsNextWindow(t *testing.T) {
+	s := settled(1, Size{}, sized(inTheEvening, exactly(3)))
 	s.apply(write{0, gone})
-	NewWithT(t).Expect(expectSizes(t, s, "12:01:00 0")).To(ConsistOf(pool.LeftEmptyEvent))
+	NewWithT(t).Expect(expectSizes(t, s, "12:01:00 0", "13:01:00 3")).To(BeEmpty())
 }
 
 func TestStopRemovesMachinesThatWereAddedAtNightButARestoreDoesNot(t *testing.T) {

@@ -134,6 +134,9 @@ func pausedNodesKeepWorking(h *history) string {
 
 func noOutdatedSize(h *history) string {
 	allowed := max(h.ownMax, h.wish.size.Min, h.ownBounds.Min)
+	if !h.wish.scheduled {
+		allowed = max(allowed, h.wakesTo)
+	}
 	if h.now.controlPlane { // A control plane that was scaled down returns to its inside size.
 		for _, one := range h.now.schedules {
 			allowed = max(allowed, one.inside.Min)

@@ -58,6 +58,8 @@ type history struct {
 	ownMin, ownMax int32
 	ownBounds      Size
 	raised         bool
+	// wakesTo is the most replicas that the pool may get when it loses its schedules with both sizes.
+	wakesTo int32
 
 	removals
 
@@ -118,6 +120,7 @@ func (h *history) check(checks []check) error {
 // the size, it records the current size as the pool's own size.
 func (h *history) rest() {
 	h.hasCause = false
+	h.wakesTo = h.now.largestExplicitSize()
 	h.longestGrace = h.now.longest().grace
 	if h.wish.own && !h.wish.raised {
 		if h.ownMin, h.ownMax, h.raised = h.now.Replicas, h.now.Replicas, false; !h.mayHoldMaximum() {
@@ -165,6 +168,7 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.disturbed, h.predicted = next.Now, next.predicted
 	}
 	h.raised = h.raised || h.wish.raised
+	h.wakesTo = max(h.wakesTo, h.before.largestExplicitSize())
 	involvesBooking := h.now.isRaisedByBooking() || h.before.isRaisedByBooking()
 	isStart := overridden && h.wish.allowsAsMuchAs(previous)
 	switch {

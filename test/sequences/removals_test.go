@@ -106,7 +106,7 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 		}, []string{"18:00 4", "18:11 3", "18:13 2", "18:30 1"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := settled(6, Size{}, office)
+			s := settled(6, between(0, 3), office) // With these bounds, the pool does not grow when it loses its schedule.
 			s.onNode(protectNode, 5)
 			s.waitUntil("18:10:00")
 			row.act(s)

@@ -167,6 +167,17 @@ func (s Setup) longest() (longest spec) {
 	return longest
 }
 
+// largestExplicitSize returns the most replicas that any transition gives the pool, or 0 if no schedule has both sizes.
+func (s Setup) largestExplicitSize() (replicas int32) {
+	if !s.wish().explicit {
+		return 0
+	}
+	for _, one := range s.enabled() {
+		replicas = max(replicas, one.inside.Min, one.outside.Min)
+	}
+	return replicas
+}
+
 func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slot].until) }
 
 func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }

@@ -92,7 +92,7 @@ func TestDecideTakesAPoolThroughAnEveningAndAMorning(t *testing.T) {
 		{"a pause cancels the grace period", "closed", today(18, 10), pause, result{applied: 2, replicas: 10}},
 		{"an invalid schedule removes nothing", "closed", today(18, 30), invalidate, result{applied: 2, replicas: 10}},
 		{"deleted", "shrunk", today(20, 0), remove, result{applied: 2, replicas: 2, waiting: true}},
-		{"a settled deletion drops the state", "deleted", today(20, 1), remove, result{replicas: 2, unscheduled: true}},
+		{"a settled deletion wakes the pool", "deleted", today(20, 1), remove, result{replicas: 10, unscheduled: true}},
 		{"an unrelated edit delays nothing", "closed", today(18, 30), editTo6, result{applied: 2, replicas: 2}},
 	} {
 		g.Expect(states).To(HaveKey(row.after))

@@ -43,6 +43,6 @@ func TestDisabledScheduleReportsTheEffectOnItsObjectAndWhereToSetWhenDisabled(t 
 		"To shut down as at the end of a window instead, set whenDisabled: Stop in the schedule"))
 	g.Expect(ofMachine(referring)).To(Equal("SharedSchedule office: spec.enabled is false: a running Machine keeps running, and no new Machine is created. " +
 		"To shut down the Machines of all its users instead, set whenDisabled: Stop in the SharedSchedule"))
-	g.Expect(ofPool.At(time.Time{}).Message).To(Equal("spec.schedule.enabled is false: a hibernated pool wakes, and other pools keep their size. " +
+	g.Expect(ofPool.At(time.Time{}).Message).To(Equal("spec.schedule.enabled is false: a pool wakes, and does not shrink. " +
 		"To shut down as at the end of a window instead, set whenDisabled: Stop in the schedule"))
 }

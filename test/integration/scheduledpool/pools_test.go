@@ -109,7 +109,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		Eventually(replicas(md)).Should(BeEquivalentTo(2))
 	})
 
-	It("keeps its size if the variable is invalid or removed", expectations.Periodic, func() {
+	It("does not shrink if the variable is invalid or removed", expectations.Periodic, func() {
 		opening, closing := window()
 		md := addPool("variable", scheduled(opening, closing, 1, 2))
 		becomes(md, outOfWindow)
