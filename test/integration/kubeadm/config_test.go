@@ -60,6 +60,15 @@ var _ = Describe("A KubeadmConfig", func() {
 		Eventually(machine(sm)).Should(HaveField("Spec.Version", "v1.36.3"))
 	})
 
+	It("is rejected without a trace of its files in the status or the Events", func() {
+		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "rejected-file",
+			embedded(`{"files":[{"path":"/etc/token","content":"hunter2","contentFrom":{"secret":{"name":"token","key":"value"}}}]}`)))
+		omitsTheFile := And(ContainSubstring("spec.files[0]: Invalid value: only one of content"), Not(ContainSubstring("hunter2")))
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(omitsTheFile)
+		Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.ObjectsValidCondition)).Should(omitsTheFile)
+		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.CreateFailedReason)).Should(HaveEach(omitsTheFile))
+	})
+
 	It("bootstraps a Node even if its spec is empty", func() {
 		sm := expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, "empty", embedded(`{}`)))
 		Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))

@@ -162,7 +162,7 @@ const emptySpecError = "spec in body should have at least 1 properties"
 // empty spec is not dropped up front, because other kinds require it or need it for defaulting.
 func (r Client) Create(ctx context.Context, o client.Object, options ...client.CreateOption) error {
 	options = append(options, client.FieldOwner(v1alpha1.FieldManager))
-	err := r.Client.Create(ctx, o, options...)
+	err := withoutRejectedStructs(r.Client.Create(ctx, o, options...))
 	// The RESTMapper remembers a version that a provider's upgrade has removed. The API server then returns NotFound.
 	if meta.IsNoMatchError(err) || apierrors.IsNotFound(err) {
 		return r.suggestServedVersion(ctx, o.GetObjectKind().GroupVersionKind(), err)
@@ -175,7 +175,7 @@ func (r Client) Create(ctx context.Context, o client.Object, options ...client.C
 	}
 
 	delete(child.Object, "spec")
-	return r.Client.Create(ctx, child, options...)
+	return withoutRejectedStructs(r.Client.Create(ctx, child, options...))
 }
 
 // suggestServedVersion adds a remedy to the error of a request, if the provider serves the kind in another version.
