@@ -68,8 +68,8 @@ func condition[T expectations.Conditioned](o T, conditionType string) func(Gomeg
 
 var _ = Describe("A Cluster with a KubeadmControlPlane", Ordered, func() {
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: clusterName}}
-	warns := environment.ScheduledMachine(clusterName, "warns", inMemory)
-	waits := environment.ScheduledMachine(clusterName, "waits", inMemory, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait })
+	warns := environment.ScheduledMachine(clusterName, "warns", inMemory, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWarn })
+	waits := environment.ScheduledMachine(clusterName, "waits", inMemory)
 	sp := environment.ScheduledPool(clusterName, poolName, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Inside.Replicas = new(int32(1)) })
 	stopAll := func() {
 		GinkgoHelper()

@@ -122,9 +122,9 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 	})
 
 	It("has no Warning while its pool waits for its turn in an upgrade", func() {
-		waits := environment.Follower(cluster.Name, "waits", "second", environment.NeverOpen())
-		waits.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait
-		followers := []*v1alpha1.ScheduledMachine{waits, environment.Follower(cluster.Name, "warns", "second", environment.NeverOpen())}
+		warns := environment.Follower(cluster.Name, "warns", "second", environment.NeverOpen())
+		warns.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWarn
+		followers := []*v1alpha1.ScheduledMachine{environment.Follower(cluster.Name, "waits", "second", environment.NeverOpen()), warns}
 		for _, sm := range followers {
 			expectations.Create(ctx, env.Client, sm)
 		}

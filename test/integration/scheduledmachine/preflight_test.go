@@ -133,8 +133,8 @@ var _ = Describe("The preflight check", func() {
 		c := register("upgraded")
 		controlPlane := &hostcontrolplanev1.HostControlPlane{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Name}}
 		newer := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ClusterName, sm.Spec.Version = c.Name, "v1.37.0" }
-		waits := create("skew-waits", newer, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWait })
-		warns := createReady("skew-warns", newer)
+		waits := create("skew-waits", newer)
+		warns := createReady("skew-warns", newer, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWarn })
 		Expect(condition(warns, v1alpha1.ObjectsValidCondition)(Default)).To(Equal("True/VersionSkew"))
 		Eventually(condition(waits, v1alpha1.ObjectsValidCondition)).Should(Equal("False/VersionSkew"))
 		Expect(condition(waits, v1alpha1.ReadyCondition)(Default)).To(Equal("False/VersionSkew"))

@@ -192,8 +192,8 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 	}
 
 	s.Creation.Version, s.ReadErr = o.preflight.MachineVersion(ctx, o.subject(s))
-	if s.ReadErr == nil && o.subject(s).HasSkewPolicyWait() { // With other values of spec.versionSkewPolicy, a skew blocks nothing.
-		s.Creation.VersionBlocker, s.ReadErr = o.preflight.VersionProblem(ctx, o.subject(s))
+	if s.ReadErr == nil && o.subject(s).HasSkewPolicyWait() { // With versionSkewPolicy Warn, a skew blocks nothing.
+		s.Creation.VersionBlocker = o.preflight.VersionProblem(ctx, o.subject(s))
 	}
 	return s
 }

@@ -31,7 +31,6 @@ import (
 	"k8s.io/apimachinery/pkg/version"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
@@ -230,11 +229,7 @@ func (r *Checker) ReportFailedCreation(s Subject, err error) {
 // compareWithCluster returns the errors and warnings about the version and the failure domain of the next Machine.
 func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 	var findings []error
-	controlPlane, err := r.readControlPlane(ctx, s)
-	if err != nil {
-		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
-	}
-
+	controlPlane := r.knownControlPlane(ctx, s)
 	p := s.versionProblem(ctx, controlPlane)
 	isSkewed := p != nil && p.Reason == v1alpha1.VersionSkewReason
 	coversKubelet := isSkewed && IsSameMinor(KubeletVersion(s.Machine), s.spec().Version)

@@ -26,6 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
@@ -38,9 +39,9 @@ func (s Subject) FollowsControlPlane() bool {
 	return s.spec().Version == "" && providers.DefaultsToControlPlaneVersion(s.Sources.Bootstrap)
 }
 
-// HasSkewPolicyWait reports whether a version problem prevents the creation of a Machine.
+// HasSkewPolicyWait reports whether a version problem prevents the creation of a Machine. That is the default.
 func (s Subject) HasSkewPolicyWait() bool {
-	return s.ScheduledMachine.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait
+	return s.ScheduledMachine.Spec.VersionSkewPolicy != v1alpha1.VersionSkewPolicyWarn
 }
 
 // MachineVersion returns the Kubernetes version for a new Machine: that of the spec or its pool, or else that of the
@@ -75,19 +76,28 @@ func (s Subject) versionMissing() *status.Problem {
 		"set spec.version to the Kubernetes version of the control plane, such as v1.36.4", s.Sources.Bootstrap.Kind.Kind, effect, s.Cluster.Name))
 }
 
-// VersionProblem returns the reason why a new Machine may be unable to join, or nil. After a read error, the
-// result is based on the Cluster alone.
-func (r *Checker) VersionProblem(ctx context.Context, s Subject) (*status.Problem, error) {
+// VersionProblem returns the reason why a new Machine may be unable to join, or nil.
+func (r *Checker) VersionProblem(ctx context.Context, s Subject) *status.Problem {
+	return s.versionProblem(ctx, r.knownControlPlane(ctx, s))
+}
+
+// knownControlPlane uses the Cluster alone after a read error, so that an outage of the control plane's provider keeps no
+// Machine from starting.
+func (r *Checker) knownControlPlane(ctx context.Context, s Subject) controlPlaneState {
 	controlPlane, err := r.readControlPlane(ctx, s)
-	return s.versionProblem(ctx, controlPlane), err
+	if err != nil {
+		ctrl.LoggerFrom(ctx).V(2).Info("Checked the version against the Cluster only", "error", err.Error())
+	}
+	return controlPlane
 }
 
 // versionProblem returns the reason why a new Machine may be unable to join the control plane, or nil. It follows
-// the preflight checks of a MachineSet, except that the patch version is allowed to differ.
+// the preflight checks of a MachineSet, except that the patch version is allowed to differ. A control plane that is being
+// provisioned is no problem, because bootstrap providers wait for it.
 func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneState) *status.Problem {
-	effect := "A new Machine is still created but may fail to join. To wait instead, set spec.versionSkewPolicy to Wait"
+	effect := "A new Machine is still created but may fail to join, because spec.versionSkewPolicy is Warn"
 	if s.HasSkewPolicyWait() {
-		effect = "No Machine is created in the meantime, because spec.versionSkewPolicy is Wait"
+		effect = "No Machine is created in the meantime, unless you set spec.versionSkewPolicy to Warn"
 	}
 
 	requested := s.spec().Version
@@ -108,8 +118,6 @@ func (s Subject) versionProblem(ctx context.Context, controlPlane controlPlaneSt
 	case controlPlane.isUpgrading():
 		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being upgraded from %s to %s. %s",
 			s.Cluster.Name, controlPlane.version, controlPlane.target, effect))
-	case controlPlane.provisioning && s.HasSkewPolicyWait(): // This is normal in a new Cluster, so it needs no warning.
-		return status.NewProblem(v1alpha1.ControlPlaneNotStableReason, fmt.Sprintf("The control plane of Cluster %s is being provisioned. %s", s.Cluster.Name, effect))
 	}
 	return nil
 }

@@ -24,6 +24,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -145,7 +146,7 @@ func TestVersionProblem(t *testing.T) {
 		"an upgrade from this version":  {kubeadm, "v1.36.3", upgrading, "being upgraded from v1.36.3 to v1.37.0"},
 		"an upgrade to this version":    {kubeadm, "v1.37.0", upgrading, "being upgraded"},
 		"an upgrade that will not help": {kubeadm, "v1.38.0", upgrading, "must not be newer"},
-		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true, false}, "being provisioned"},
+		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true, false}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, p := NewWithT(t), newSubject(func(o *Subject) {
@@ -185,6 +186,36 @@ func TestControlPlaneCacheReusesOnlyAStableStateForTheStatus(t *testing.T) {
 				NewWithT(t).Expect(reads).To(Equal(row.reads))
 			})
 		})
+	}
+}
+
+func TestCompareWithClusterRejectsAnUnsupportedVersionUnlessThePolicyIsWarn(t *testing.T) {
+	for policy, want := range map[v1alpha1.VersionSkewPolicy]metav1.ConditionStatus{
+		"": metav1.ConditionFalse, v1alpha1.VersionSkewPolicyWait: metav1.ConditionFalse, v1alpha1.VersionSkewPolicyWarn: metav1.ConditionTrue,
+	} {
+		s := newSubject(func(s *Subject) {
+			s.Cluster = cluster("v1.36.3", nil)
+			s.ScheduledMachine.Spec.Version = "v1.38.0"
+			s.ScheduledMachine.Spec.VersionSkewPolicy = policy
+		})
+		NewWithT(t).Expect(objectsValidCondition((&Checker{}).compareWithCluster(t.Context(), s))).To(
+			And(HaveField("Status", want), HaveField("Reason", v1alpha1.VersionSkewReason)), string(policy))
+	}
+}
+
+func TestVersionProblemUsesTheClusterIfTheControlPlaneCannotBeRead(t *testing.T) {
+	for version, want := range map[string]OmegaMatcher{"v1.36.3": BeNil(), "v1.38.0": MatchError(ContainSubstring("must not be newer"))} {
+		s := newSubject(func(s *Subject) {
+			s.Cluster = cluster("v1.36.3", nil)
+			s.Cluster.Spec.ControlPlaneRef.Name = "control-plane"
+			s.ScheduledMachine.Spec.Version = version
+		})
+		r := &Checker{}
+		_, err := r.controlPlanes.get(t.Context(), s, func() (controlPlaneState, error) {
+			return newControlPlaneState(s.Cluster, &unstructured.Unstructured{}), context.DeadlineExceeded
+		})
+		NewWithT(t).Expect(err).To(HaveOccurred())
+		NewWithT(t).Expect(r.VersionProblem(t.Context(), s)).To(want)
 	}
 }
 

@@ -216,11 +216,13 @@ func TestDecideOverride(t *testing.T) {
 
 		{"resume during an upgrade with versionSkewPolicy Wait", decideResume, officeTarget(upgrading(v1alpha1.VersionSkewPolicyWait), withOverride(stopped, evening)), noon,
 			`remove\n.*\nWarning: the Machine waits for the control plane: being upgraded`},
+		{"resume during an upgrade without a versionSkewPolicy", decideResume, officeTarget(upgrading(""), withOverride(stopped, evening)), noon,
+			`remove\n.*\nWarning: the Machine waits for the control plane: being upgraded`},
 		{"resume after pause", decideResume, officeTarget(func(o *inputs.Objects) { plugintest.PauseAs("ben", o.ScheduledMachine) }), noon,
 			`.*\nstill paused, .*\nWarning: .* To end the pause, run .kubectl 5spot unpause.`},
 		{"resume in a paused Cluster", decideResume, officeTarget(func(o *inputs.Objects) { o.Cluster.Spec.Paused = new(true) }), noon,
 			`.*\nstill paused, .*\nWarning: .* or its Cluster is paused`},
-		{"start during an upgrade with the default policy", start("22:00"), officeTarget(upgrading("")), evening, `Started.*\n.*\nA Machine is created now.`},
+		{"start during an upgrade with versionSkewPolicy Warn", start("22:00"), officeTarget(upgrading(v1alpha1.VersionSkewPolicyWarn)), evening, `Started.*\n.*\nA Machine is created now.`},
 
 		{"start while the referenced schedule is missing", start("2026-12-21T22:00+01:00"), officeTarget(withSharedSchedule, func(o *inputs.Objects) { o.Shared = nil }), evening,
 			`Started.*\non until it is stopped, .*\nA Machine is created now.\n` +

@@ -156,7 +156,7 @@ func (t overrideTarget) knownProblem(on bool) string {
 
 // waitsForControlPlane reports whether versionSkewPolicy delays the next Machine. ObjectsValid stays True meanwhile.
 func waitsForControlPlane(sm *v1alpha1.ScheduledMachine) bool {
-	return sm.Spec.VersionSkewPolicy == v1alpha1.VersionSkewPolicyWait &&
+	return sm.Spec.VersionSkewPolicy != v1alpha1.VersionSkewPolicyWarn &&
 		conditions.GetReason(sm, v1alpha1.ObjectsValidCondition) == v1alpha1.ControlPlaneNotStableReason
 }
 
