@@ -49,24 +49,25 @@ func waitForPromptDryRuns(apiVersion, kind string) {
 	}).Should(Succeed())
 }
 
-var _ = It("A ScheduledMachine with a GCPMachine warns as long as another namespace uses its name", func() {
+var _ = It("A ScheduledMachine with a GCPMachine waits as long as another namespace has one of its name", func() {
+	apiVersion := infrav1.GroupVersion.Group + "/v1beta1"
 	installKind(infrav1.GroupVersion.Group, "GCPMachine")
-	waitForPromptDryRuns(infrav1.GroupVersion.Group+"/v1beta1", "GCPMachine")
-	sleepingOnGCP := func(sm *v1alpha1.ScheduledMachine) {
-		sm.Spec.InfrastructureSpec = environment.Embedded(infrav1.GroupVersion.Group+"/v1beta1", "GCPMachine", `{}`)
-		sm.Spec.Schedule = environment.Window(minutes(now.Now(), 120), minutes(now.Now(), 180))
-	}
-	sm := create("same-name", sleepingOnGCP)
-	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+	waitForPromptDryRuns(apiVersion, "GCPMachine")
+	other := &unstructured.Unstructured{Object: map[string]any{
+		"apiVersion": apiVersion, "kind": "GCPMachine", "metadata": map[string]any{"namespace": "other-tenant", "name": "same-name"},
+	}}
+	Expect(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: other.GetNamespace()}})).To(Succeed())
+	Expect(env.Client.Create(ctx, other)).To(Succeed())
 
-	other := environment.ScheduledMachine("other", sm.Name, sleepingOnGCP)
-	other.Namespace = "other-tenant"
-	Expect(env.Client.Create(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: other.Namespace}})).To(Succeed())
-	expectations.Create(ctx, env.Client, other)
-	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/NameTaken"))
-	Eventually(events(sm, v1alpha1.NameTakenReason)).Should(HaveLen(1))
-	Expect(condition(sm, v1alpha1.ReadyCondition)(Default)).To(HavePrefix("True/"))
+	sm := create(other.GetName(), func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.InfrastructureSpec = environment.Embedded(apiVersion, "GCPMachine", `{}`)
+	})
+	Eventually(message(sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("another namespace has a GCPMachine of that name"))
+	Expect(existingKinds(sm)(Default)).To(BeEmpty())
 
-	expectations.Delete(ctx, env.Client, other)
-	Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/Accepted"))
+	Expect(env.Client.Delete(ctx, other)).To(Succeed())
+	Eventually(func(g Gomega) *v1alpha1.ScheduledMachine {
+		now.Jump(now.Now().Add(10 * time.Second))
+		return expectations.Get(ctx, env.Client, sm)(g)
+	}).Should(HaveField("Status.MachineRef", Not(BeNil())))
 })

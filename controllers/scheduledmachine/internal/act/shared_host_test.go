@@ -45,6 +45,8 @@ import (
 
 var remoteMachineKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2", Kind: "RemoteMachine"}
 
+var gcpMachineKind = remoteMachineKind.GroupVersion().WithKind("GCPMachine")
+
 // onSharedHost returns the snapshot of a ScheduledMachine for the host 192.0.2.10. Its window has just opened.
 func onSharedHost(namespace, name string) state.Snapshot {
 	return onHost(namespace, name, "192.0.2.10")
@@ -63,11 +65,17 @@ func onHost(namespace, name, address string) state.Snapshot {
 func withFrozenCache(objects ...client.Object) *Actor {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{remoteMachineKind.GroupVersion()})
 	mapper.Add(remoteMachineKind, meta.RESTScopeNamespace)
+	mapper.Add(gcpMachineKind, meta.RESTScopeNamespace)
 	build := func() client.WithWatch {
 		scheme := NewScheme()
-		scheme.AddKnownTypeWithName(remoteMachineKind, &unstructured.Unstructured{})
-		scheme.AddKnownTypeWithName(remoteMachineKind.GroupVersion().WithKind("RemoteMachineList"), &unstructured.UnstructuredList{})
-		return fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(mapper).WithObjects(objects...).Build()
+		for _, kind := range []schema.GroupVersionKind{remoteMachineKind, gcpMachineKind} {
+			scheme.AddKnownTypeWithName(kind, &unstructured.Unstructured{})
+			scheme.AddKnownTypeWithName(kind.GroupVersion().WithKind(kind.Kind+"List"), &unstructured.UnstructuredList{})
+		}
+		gcpMachine := &unstructured.Unstructured{}
+		gcpMachine.SetGroupVersionKind(gcpMachineKind)
+		return fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(mapper).WithObjects(objects...).
+			WithIndex(gcpMachine, "metadata.name", func(o client.Object) []string { return []string{o.GetName()} }).Build()
 	}
 	live := build()
 	cached := interceptor.NewClient(build(), interceptor.Funcs{
@@ -109,6 +117,19 @@ func TestCreateStartsExactlyOneMachine(t *testing.T) {
 			g.Expect(machines.Items).To(HaveLen(1))
 		})
 	}
+}
+
+func TestCreateWaitsWhileAnotherNamespaceHasAVirtualMachineOfTheSameName(t *testing.T) {
+	g, a := NewWithT(t), withFrozenCache()
+	onGCP := func(namespace, name string) state.Snapshot {
+		o := onSharedHost(namespace, name)
+		o.ScheduledMachine.Spec.InfrastructureSpec.Kind = gcpMachineKind.Kind
+		o.Sources = providers.Sources(o.ScheduledMachine.Spec)
+		return o
+	}
+	g.Expect(startOrWait(t, a, onGCP("dev", "gpu-nights"))).To(BeEmpty())
+	g.Expect(startOrWait(t, a, onGCP("prod", "gpu-nights"))).To(And(ContainSubstring("another namespace has a GCPMachine"), Not(ContainSubstring("dev"))))
+	g.Expect(startOrWait(t, a, onGCP("prod", "prod-gpu-nights"))).To(BeEmpty())
 }
 
 func TestCreateNamesTheHolderOnlyInItsNamespace(t *testing.T) {

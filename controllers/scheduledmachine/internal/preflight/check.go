@@ -124,7 +124,7 @@ func (r *Checker) Run(ctx context.Context, s Subject, next Builder) (retryAt tim
 		compared = s.WithRecentReads()
 	}
 
-	findings := slices.Concat(hostNameWarnings(ctx, s), r.compareWithCluster(ctx, compared))
+	findings := r.compareWithCluster(ctx, compared)
 	if s.NoticeWarning != "" {
 		findings = append(findings, warning{status.NewProblem(v1alpha1.MachineNoticeTooLongReason, s.NoticeWarning)})
 	}

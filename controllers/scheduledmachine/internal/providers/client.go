@@ -123,6 +123,9 @@ func (r Client) ServedVersion(ctx context.Context, gk schema.GroupKind) (schema.
 	}
 
 	mapping, err := r.Client.RESTMapper().RESTMapping(gk)
+	if meta.IsNoMatchError(err) && labelled != "" { // The RESTMapper discovers a new version of a known group only if it is named.
+		mapping, err = r.Client.RESTMapper().RESTMapping(gk, labelled)
+	}
 	if err != nil {
 		return schema.GroupVersionKind{}, fmt.Errorf("looking up the API resource for kind %s: %w", gk, err)
 	}

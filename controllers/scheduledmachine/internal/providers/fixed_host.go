@@ -19,6 +19,7 @@ package providers
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -64,20 +65,57 @@ func (r Client) HostOf(ctx context.Context, machine *clusterv1.Machine) (string,
 	return hostAddress(obj), nil
 }
 
-// HostUsers reads from the API server the infrastructure objects that use the source's fixed host, except those that
-// were created for another host. If the manager may not list all namespaces, it searches only the given one.
-func (r Client) HostUsers(ctx context.Context, c Source, namespace string) ([]*unstructured.Unstructured, error) {
+// NamesHost reports whether the name of the infrastructure object is also the name of its host, in all namespaces.
+func (c Source) NamesHost() bool { return findsHostByName(c.Kind) }
+
+// ClaimedHost returns the address or the name of the host that an infrastructure object of the given name would use. It
+// returns "" if the provider gives each object a host of its own.
+func (c Source) ClaimedHost(name string) string {
+	if c.NamesHost() {
+		return name
+	}
+	return c.FixedHost()
+}
+
+// HostUsers reads from the API server the infrastructure objects that use the host which owner claims, except those that
+// were created for another host. If the manager may not list all namespaces, it searches only that of owner.
+func (r Client) HostUsers(ctx context.Context, c Source, owner client.ObjectKey) ([]*unstructured.Unstructured, error) {
+	if c.NamesHost() {
+		return r.listHostUsers(ctx, c, owner, client.MatchingFields{"metadata.name": owner.Name})
+	}
 	// Objects from a pool, from an earlier release or of other Machines have no label.
-	return r.listHostUsers(ctx, c, namespace, hostLabel+"="+HashJSON(c.FixedHost()), "!"+hostLabel)
+	return r.listAddressUsers(ctx, c, owner, hostLabel+"="+HashJSON(c.FixedHost()), "!"+hostLabel)
 }
 
 // EditedHostUsers returns the objects that [Client.HostUsers] omits, whose address was edited in place. It is
 // expensive, because it reads the objects of all other hosts.
-func (r Client) EditedHostUsers(ctx context.Context, c Source, namespace string) ([]*unstructured.Unstructured, error) {
-	return r.listHostUsers(ctx, c, namespace, hostLabel+","+hostLabel+"!="+HashJSON(c.FixedHost()))
+func (r Client) EditedHostUsers(ctx context.Context, c Source, owner client.ObjectKey) ([]*unstructured.Unstructured, error) {
+	if c.NamesHost() { // A name cannot be edited.
+		return nil, nil
+	}
+	return r.listAddressUsers(ctx, c, owner, hostLabel+","+hostLabel+"!="+HashJSON(c.FixedHost()))
 }
 
-func (r Client) listHostUsers(ctx context.Context, c Source, namespace string, selectors ...string) (users []*unstructured.Unstructured, err error) {
+// listAddressUsers returns the objects that match one of the label selectors, and have the source's fixed address.
+func (r Client) listAddressUsers(ctx context.Context, c Source, owner client.ObjectKey, selectors ...string) ([]*unstructured.Unstructured, error) {
+	var candidates []*unstructured.Unstructured
+	for _, text := range selectors {
+		selector, err := labels.Parse(text)
+		if err != nil {
+			return nil, err
+		}
+		found, err := r.listHostUsers(ctx, c, owner, client.MatchingLabelsSelector{Selector: selector})
+		if err != nil {
+			return nil, err
+		}
+		candidates = append(candidates, found...)
+	}
+
+	host := c.FixedHost()
+	return slices.DeleteFunc(candidates, func(obj *unstructured.Unstructured) bool { return hostAddress(obj) != host }), nil
+}
+
+func (r Client) listHostUsers(ctx context.Context, c Source, owner client.ObjectKey, selector client.ListOption) (users []*unstructured.Unstructured, err error) {
 	gvk, err := r.ServedVersion(ctx, c.Kind)
 	if meta.IsNoMatchError(err) {
 		return nil, nil
@@ -85,25 +123,18 @@ func (r Client) listHostUsers(ctx context.Context, c Source, namespace string, s
 		return nil, err
 	}
 
-	host := c.FixedHost()
-	for _, selector := range selectors {
-		list := &unstructured.UnstructuredList{}
-		list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
-		options := &client.ListOptions{}
-		if options.LabelSelector, err = labels.Parse(selector); err != nil {
-			return nil, err
-		}
-		if err = r.APIReader.List(ctx, list, options); apierrors.IsForbidden(err) {
-			err = r.APIReader.List(ctx, list, options, client.InNamespace(namespace))
-		}
-		if err != nil {
-			return nil, fmt.Errorf("checking whether host %s is in use: %w", host, err)
-		}
-		for i := range list.Items {
-			if hostAddress(&list.Items[i]) == host {
-				users = append(users, &list.Items[i])
-			}
-		}
+	list := &unstructured.UnstructuredList{}
+	list.SetGroupVersionKind(gvk.GroupVersion().WithKind(gvk.Kind + "List"))
+	err = r.APIReader.List(ctx, list, selector)
+	if apierrors.IsForbidden(err) {
+		err = r.APIReader.List(ctx, list, selector, client.InNamespace(owner.Namespace))
+	}
+	if err != nil {
+		return nil, fmt.Errorf("checking whether host %s is in use: %w", c.ClaimedHost(owner.Name), err)
+	}
+
+	for i := range list.Items {
+		users = append(users, &list.Items[i])
 	}
 	return users, nil
 }

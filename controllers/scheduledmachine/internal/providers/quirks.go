@@ -40,9 +40,9 @@ func ClaimKind(infrastructure schema.GroupKind) (schema.GroupKind, bool) {
 	return schema.GroupKind{Group: infrastructure.Group, Kind: "Metal3DataClaim"}, true
 }
 
-// FindsHostByName reports whether a provider looks its virtual machine up by the name of the infrastructure object.
+// findsHostByName reports whether a provider looks its virtual machine up by the name of the infrastructure object.
 // It then adopts, and later deletes, any virtual machine of that name in the same cloud account.
-func FindsHostByName(infrastructure schema.GroupKind) bool {
+func findsHostByName(infrastructure schema.GroupKind) bool {
 	kinds := []string{"GCPMachine", "HCloudMachine", "OpenStackMachine", "VSphereMachine"}
 	return infrastructure.Group == "infrastructure.cluster.x-k8s.io" && slices.Contains(kinds, infrastructure.Kind)
 }

@@ -104,11 +104,6 @@ func SourcesWithPool(spec v1alpha1.ScheduledMachineSpec, fromPool templates.Supp
 	return sources
 }
 
-// InfrastructureKind returns the kind of the infrastructure object. Unlike [Sources], it computes no hashes.
-func InfrastructureKind(spec v1alpha1.ScheduledMachineSpec) schema.GroupKind {
-	return Source{Embedded: spec.InfrastructureSpec, Template: spec.InfrastructureRef}.groupKind()
-}
-
 func newSource(role Role, embedded *v1alpha1.EmbeddedObject, template *v1alpha1.TemplateReference) Source {
 	c := Source{Role: role, Embedded: embedded, Template: template, Hash: SourceHash{Spec: HashJSON([]any{embedded, template})}}
 	c.Kind = c.groupKind()
