@@ -35,13 +35,7 @@ import (
 func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
 	switch {
 	case attempt != nil:
-		remains := shutdown.Remains{
-			Pods:         !attempt.PodsAreGone && !attempt.Running.AllHaveFinished,
-			Volumes:      attempt.HasVolumes,
-			Report:       attempt.Obstacle,
-			WaitsEndedAt: s.RealNow,
-		}
-		return shutdown.LossOf(shutdown.ForMachine(s.ScheduledMachine.Spec), s.Machine, remains, attempt.Running.Names)
+		return shutdown.LossOf(shutdown.ForMachine(s.ScheduledMachine.Spec), s.Machine, attempt.Remains(s.RealNow), attempt.Running.Names)
 	// Cluster API has still not found the Node, so it cannot drain it. The manager does not drain it either.
 	case needsNodeLookup(s) && !s.Node.NeedsDrain:
 		message := "Cluster API did not find the Node of Machine " + s.Machine.Name + " in time, so its host may be deleted without a drain"
