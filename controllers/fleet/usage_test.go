@@ -17,6 +17,7 @@ limitations under the License.
 package fleet_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +28,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
 
@@ -140,6 +143,19 @@ var situations = map[string]struct {
 		at: "09:00", change: func(o *office) { o.desk.DrainHangs, o.workers.DrainHangs = true, true },
 		until: "20:00", used: 4, wasted: 4,
 		problems: []string{"HostNotDeleted ScheduledMachine dev/desk", "HostNotDeleted ScheduledPool dev/workers"},
+	},
+	"blocked drain of a pool by the manager": {
+		at: "18:05", change: func(o *office) {
+			stored := o.workers.Deployment.Annotations
+			stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], "{", `{"managerDrains":true,`, 1)
+			o.Apply(o.workers.Deployment)
+			for _, machine := range o.workers.Running {
+				scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&machine.ObjectMeta)
+				shutdown.Drain{Started: o.Clock.Now()}.SetOn(&machine.ObjectMeta)
+			}
+		},
+		until: "20:00", used: 3, saved: 1, wasted: 3,
+		problems: []string{"HostNotDeleted ScheduledPool dev/workers"},
 	},
 	"deferred deletion of a Machine without a host": {
 		at: "18:05", change: func(o *office) {

@@ -275,7 +275,7 @@ func TestDrainWithoutATimeoutKeepsItsHostAndReportsIt(t *testing.T) {
 				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = timeout })
 				w.budgetBlocks = true
 				g.Expect(w.verdictAfter(109 * time.Minute)).To(HavePrefix("Progressing/ShuttingDown"))
-				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*set spec.nodeDrainTimeout"))
+				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*set nodeDrainTimeout"))
 				g.Expect(get[corev1.Pod](w.workload)).To(HaveField("DeletionTimestamp", BeNil()))
 
 				w.budgetBlocks = false

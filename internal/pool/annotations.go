@@ -36,8 +36,10 @@ func (p Pool) State() sizing.State {
 
 // Input returns the input for the pool as it is now.
 func (p Pool) Input(sources []sizing.Source, now time.Time) sizing.Input {
+	state := p.State()
 	return sizing.Input{
-		State:           p.State(),
+		State:           state,
+		ManagerDrains:   state.ManagerDrains(),
 		Sources:         sources,
 		Now:             now,
 		ReadyNodes:      p.ReadyReplicas(),

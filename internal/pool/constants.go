@@ -77,8 +77,8 @@ const (
 	PoolTemplateMissingReason = "PoolTemplateMissing"
 	// ProviderLimitReason: a scheduled size is outside the limits of a MachinePool's infrastructure object.
 	ProviderLimitReason = "ProviderLimit"
-	// ProviderSkipsDrainReason: Cluster API drains no Node, because the Cluster has neither control plane Machines nor an
-	// externally managed control plane. Or nodeDrainTimeout or shutdownWhenIdle is set, but the provider of the MachinePool
+	// ProviderSkipsDrainReason: Cluster API drains no Node of a MachinePool, because the Cluster has neither control plane
+	// Machines nor an externally managed control plane. Or nodeDrainTimeout or shutdownWhenIdle is set, but the provider of the MachinePool
 	// terminates instances without a drain.
 	ProviderSkipsDrainReason = "ProviderSkipsDrain"
 	// ManagerOnPoolReason: the manager runs on a Node of a pool that is scaled to zero.

@@ -69,13 +69,16 @@ type Progress struct {
 	UnreadNodes bool
 	// WithoutMachines is true for a MachinePool that has no Machines. Only its Nodes show whether they are still Ready.
 	WithoutMachines bool
-	// Surplus is the number of hosts that the schedule has removed or that exceed the replicas, and Removal describes their state.
+	// Surplus is the number of hosts that the schedule has removed or is draining, or that exceed the replicas. Removal
+	// describes their state.
 	Surplus int32
 	Removal string
 	// DeletingSince is the time at which the deletion of the first surplus Machine began, if there is one.
 	DeletingSince time.Time
 	// DeletionTimeout is how long the drain of such a Machine and the wait for its volumes may take.
 	DeletionTimeout time.Duration
+	// DrainIsUnlimited is true if Removal describes a drain that no timeout will end.
+	DrainIsUnlimited bool
 	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
 	RecheckAfter time.Duration
 
@@ -177,6 +180,8 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 	if progress.Surplus > 0 {
 		progress.Removal = cmp.Or(BlockedDrain(removed), deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
+	progress.DrainIsUnlimited = deletionTimeout == 0 && BlockedDrain(removed) != ""
+	progress.addManagersDrains(machines)
 	if progress.ReadyNodes < p.Replicas() {
 		if err := progress.findShortfall(ctx, c, p, machines); err != nil {
 			return Progress{}, err

@@ -192,7 +192,7 @@ func useLargeFleet(count int) {
 		cluster := &clusterv1.Cluster{ObjectMeta: named(fmt.Sprintf("team-%03d", i))}
 		cluster.Labels = nightlyLabels
 		cluster.Spec.InfrastructureRef = clusterv1.ContractVersionedObjectReference{APIGroup: infrav1.GroupVersion.Group, Kind: "HostCluster", Name: cluster.Name}
-		// Without this reference, each pool would warn with ProviderSkipsDrain.
+		// Without this reference, Cluster API would report no Machine as Ready.
 		cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: hostcontrolplanev1.GroupVersion.Group, Kind: "HostControlPlane", Name: cluster.Name}
 		workers := environment.MachineDeployment(cluster.Name, cluster.Name+"-workers", cluster.Name, 0)
 		workers.Spec.Paused = new(true)

@@ -52,7 +52,7 @@ const PollInterval = 10 * time.Second
 // maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
 const maxEvictionReportBytes = 2048
 
-// Drainer drains the Nodes of ScheduledMachines. It is safe for concurrent use.
+// Drainer drains the Nodes of ScheduledMachines and pools. It is safe for concurrent use.
 type Drainer struct {
 	// Nodes limits how many workers each workload cluster can occupy.
 	Nodes *workload.Nodes

@@ -141,7 +141,7 @@ func (s *stoppingNodes) withhold(pools []observedPool, now time.Time) {
 
 // keepsNodesOfDeletedMachines relies on the fact that Cluster API deletes only the Nodes that it would drain.
 func (p observedPool) keepsNodesOfDeletedMachines() bool {
-	return p.hasNoControlPlane || p.Risk().Reason == pool.ProviderSkipsDrainReason
+	return p.hasNoControlPlane || p.decision.ManagerDrains() || p.Risk().Reason == pool.ProviderSkipsDrainReason
 }
 
 // countWithoutMachine keeps the last count while the Nodes cannot be read.

@@ -29,6 +29,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func readyNode(name, machineSet string) corev1.Node {
@@ -100,6 +101,7 @@ func TestStatusGivesAHostTimeToStopIfClusterAPILeavesItsNode(t *testing.T) {
 		"no control plane": func(f *fixture) {
 			setCondition(f.cluster, clusterv1.ClusterControlPlaneMachinesReadyCondition, metav1.ConditionTrue, clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason, "")
 		},
+		"a pool that the manager drains": func(f *fixture) { f.md.Annotations[sizing.SchedulesAnnotation] = `{"managerDrains":true}` },
 		"a control plane without Machines": func(f *fixture) {
 			setCondition(f.md, pool.ScheduleAtRiskCondition, metav1.ConditionTrue, pool.ProviderSkipsDrainReason, "no drain")
 		},

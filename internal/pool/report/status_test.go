@@ -17,6 +17,7 @@ limitations under the License.
 package report
 
 import (
+	"fmt"
 	"testing"
 	"time"
 
@@ -155,6 +156,21 @@ func TestStatusReportsABlockedDrainAfterItsDeadline(t *testing.T) {
 	f.g.Expect(wait).To(Equal(10*time.Minute + shutdown.DefaultVolumeTimeout + outcome.ProgressDeadline))
 	f.now = f.now.Add(wait)
 	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*office-1: Pod default/db: cannot evict"))
+	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.HostNotDeletedReason))
+}
+
+func TestStatusReportsABlockedDrainOfTheManagerAfterItsDeadline(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening
+	f.apply("0", *f.md.Spec.Replicas)
+	f.md.Annotations[sizing.SchedulesAnnotation] = `{"schedules":[{"name":"office"}],"managerDrains":true}`
+	f.md.Annotations[sizing.GracePeriodAnnotation] = fmt.Sprintf("%d since %s", *f.md.Spec.Replicas, evening.UTC().Format(time.RFC3339))
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{Message: "Pod default/db: cannot evict pod"}}.SetOn(&f.machines[0].ObjectMeta)
+	shutdown.Drain{Started: f.now}.SetOn(&f.machines[0].ObjectMeta)
+	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
+
+	f.now = f.now.Add(outcome.ProgressDeadline)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*Machine office-0: Pod default/db: cannot evict pod.* set nodeDrainTimeout"))
 	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.HostNotDeletedReason))
 }
 

@@ -54,9 +54,14 @@ func (l DrainLimit) RemainsOf(m *clusterv1.Machine, now time.Time) shutdown.Rema
 	return remains
 }
 
+// TimeoutOf returns the timeout of the limit or that of the Machine, whichever ends its drain first. Zero means no limit.
+func (l DrainLimit) TimeoutOf(m *clusterv1.Machine) time.Duration {
+	return shutdown.ShorterTimeout(l.Timeout.Duration, shutdown.OwnDrainTimeout(&m.Spec))
+}
+
 // DeletionTimeout returns how long the drain of a Machine and the wait for its volumes may take.
 func DeletionTimeout(l DrainLimit, m *clusterv1.Machine) time.Duration {
-	return shutdown.ShorterTimeout(l.Timeout.Duration, shutdown.OwnDrainTimeout(&m.Spec)) + l.Policy().VolumeTimeout(m)
+	return l.TimeoutOf(m) + l.Policy().VolumeTimeout(m)
 }
 
 // CountRemaining returns the number of Machines that are not terminating.

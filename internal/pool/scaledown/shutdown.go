@@ -32,7 +32,7 @@ import (
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
 const ShutdownAnnotation = "5spot.finos.org/pool-shutdown"
 
-// Stage is a step of shutdownNotice or shutdownWhenIdle for one Machine of a pool.
+// Stage is a step of shutdownNotice, shutdownWhenIdle or the manager's drain for one Machine of a pool.
 type Stage string
 
 const (
@@ -42,6 +42,8 @@ const (
 	Notified Stage = "Notified"
 	// Closing means that the Node is tainted against new Pods, and its remaining Pods are counted.
 	Closing Stage = "Closing"
+	// Draining means that the manager cordons and drains the Node, because Cluster API would not.
+	Draining Stage = "Draining"
 	// Removing means that the Machine is marked for deletion at the next scale-down.
 	Removing Stage = "Removing"
 	// Reopening means that the Machine stays. First the taints are removed, and then the annotation.
@@ -58,11 +60,13 @@ type Shutdown struct {
 	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
 	Notices []string  `json:"notices,omitempty"`
 	Drain   time.Time `json:"drain,omitzero"`
-	// DrainLimit is set on a terminating Machine that a schedule removed.
+	// DrainLimit is set in the stage Draining, and on a terminating Machine that a schedule removed.
 	DrainLimit *DrainLimit `json:"drainLimit,omitempty"`
 	// TimedOut is set once the drain has timed out, and holds Cluster API's last report. Pods is then counted during the
 	// wait for volumes.
 	TimedOut string `json:"timedOut,omitempty"`
+	// Attempt is the result of the latest attempt in the stage Draining. It is kept in the stage Removing.
+	Attempt Attempt `json:"attempt,omitzero"`
 	// Protected is true if the Node is annotated against a scale-down by the cluster-autoscaler.
 	Protected bool `json:"protected,omitempty"`
 	// Pods is the number of Pods that keep the Node from being idle. It is nil if the number is unknown.

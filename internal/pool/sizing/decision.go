@@ -35,6 +35,9 @@ type Input struct {
 	// PoolName is the name of the pool, and OwnDrainTimeout the drain timeout in its Machine template.
 	PoolName        string
 	OwnDrainTimeout time.Duration
+	// ManagerDrains is true if Cluster API would delete the Machines without a drain. Surplus replicas then stay after their
+	// grace period, until [Decision.WithoutIdleReplicas] reports that their Nodes are drained.
+	ManagerDrains bool
 	// StateLost is true if another user or controller has removed the stored state.
 	StateLost bool
 
@@ -48,7 +51,7 @@ type Input struct {
 	Reset bool
 	// UnknownNodes is true if Cluster API has not looked up the Node of a Machine, and would therefore not drain it.
 	UnknownNodes bool
-	// idleReplicas is the number of surplus replicas that do not need the rest of their grace period.
+	// idleReplicas is the number of surplus replicas that need no further wait, because they are idle or drained.
 	idleReplicas int32
 }
 

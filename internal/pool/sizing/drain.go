@@ -26,6 +26,25 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
+// ManagerDrains returns the stored value of [Input.ManagerDrains].
+func (s State) ManagerDrains() bool { return s.seen.ManagerDrains }
+
+// IsDraining reports whether the grace period of some replicas has ended, and they wait for the manager's drain.
+func (d Decision) IsDraining() bool { return d.in.ManagerDrains && d.ReplicasAfterDrain() < d.Replicas }
+
+// ReplicasAfterDrain returns the replicas that are wanted or in their grace period.
+func (d Decision) ReplicasAfterDrain() int32 {
+	return d.afterEndedPeriods(d.runningPeriods(), d.Replicas, d.in.Now)
+}
+
+// PendingDrainLimit returns the limit for the drains that precede the running scale-down.
+func (d Decision) PendingDrainLimit() scaledown.DrainLimit {
+	if d.IsDraining() {
+		return d.drainLimitFor(d.ReplicasAfterDrain())
+	}
+	return d.drainLimitFor(d.Remaining())
+}
+
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
 // limit if a schedule that had asked for the removed replicas sets none. A scale-down to zero is the exception, because
 // the API requires a timeout for it.

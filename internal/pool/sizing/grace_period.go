@@ -41,13 +41,11 @@ type surplus struct {
 func (c situation) resize(s State) State {
 	periods := planSurplus(s.runningPeriods(), s.Replicas, c.Remaining(), c.in.Now)
 	replicas := s.Replicas - c.in.idleReplicas // Idle replicas need not wait for the end of their period.
-	for _, period := range periods {
-		hasEnded := !c.in.Now.Before(s.endOf(period))
-		if hasEnded {
-			replicas = min(replicas, period.Remaining)
-		}
+	if !c.in.ManagerDrains {
+		replicas = s.afterEndedPeriods(periods, replicas, c.in.Now)
 	}
 
+	s.seen.ManagerDrains = c.in.ManagerDrains
 	next := c.lowerOrWait(s, replicas) // It waits for Cluster API to find the Nodes that must be drained.
 	if next.Replicas <= c.Remaining() {
 		return c.withWantedBoundsAndMinReplicas(next)
@@ -67,6 +65,16 @@ func (c situation) resize(s State) State {
 		return next.withBounds(Exactly(next.Replicas))
 	}
 	return next
+}
+
+// afterEndedPeriods lowers the replicas by those whose grace period has ended.
+func (s State) afterEndedPeriods(periods []surplus, replicas int32, now time.Time) int32 {
+	for _, period := range periods {
+		if !now.Before(s.endOf(period)) {
+			replicas = min(replicas, period.Remaining)
+		}
+	}
+	return replicas
 }
 
 // planSurplus returns the grace periods that take a pool from its replicas to a limit, earliest first.

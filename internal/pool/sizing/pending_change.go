@@ -47,7 +47,7 @@ func (d Decision) PendingEdge() string {
 }
 
 // DueSince returns the transition, or the end of the grace period, that the decision acts on. It returns zero if
-// there is another cause, such as an edit, a new override or an idle Node.
+// there is another cause, such as an edit, a new override, an idle Node or the end of a drain.
 func (d Decision) DueSince() time.Time {
 	before := d.in.State
 	due := before.seen.Next.At.Time
@@ -55,7 +55,8 @@ func (d Decision) DueSince() time.Time {
 	if len(periods) > 0 && !d.Due {
 		due = before.endOf(periods[0])
 	}
-	if due.After(d.in.Now) || before.seen.Settling.inProgress() {
+	followsDrain := len(periods) > 0 && !d.Due && d.in.ManagerDrains
+	if due.After(d.in.Now) || followsDrain || before.seen.Settling.inProgress() {
 		return time.Time{}
 	}
 	return due

@@ -55,6 +55,8 @@ type seen struct {
 	// Surplus holds the running grace periods. Read it with [State.runningPeriods].
 	Surplus    []surplus  `json:"surplus,omitempty"`
 	NodeLookup nodeLookup `json:"nodeLookup,omitzero"`
+	// ManagerDrains holds [Input.ManagerDrains] for the readers that cannot look up the control plane.
+	ManagerDrains bool `json:"managerDrains,omitempty"`
 	// Drain applies to the Machines of [State.ScaleDown], until it is recorded on each of them.
 	Drain *scaledown.DrainLimit `json:"drain,omitempty"`
 }

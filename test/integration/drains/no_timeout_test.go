@@ -58,7 +58,7 @@ var _ = DescribeTable("Without timeouts, a host stays and is reported until its 
 	Eventually(message).Should(ContainSubstring(pod.Name))
 	expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.HostNotDeletedReason)
 	Eventually(message).Should(And(
-		ContainSubstring("Pod default/"+pod.Name), ContainSubstring("disruption budget "+pod.Name), ContainSubstring("set spec.nodeDrainTimeout")))
+		ContainSubstring("Pod default/"+pod.Name), ContainSubstring("disruption budget "+pod.Name), ContainSubstring("set nodeDrainTimeout")))
 	Expect(expectations.Get(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: h.key()})(Default).DeletionTimestamp).To(BeNil())
 
 	By("deleting the budget")

@@ -39,7 +39,7 @@ type Step struct {
 	Claim bool
 	// Cause explains a change of size. The controller completes it for the Event and the log.
 	Cause string
-	// Shutdowns has an entry for each Machine that takes part in shutdownNotice or shutdownWhenIdle, by name.
+	// Shutdowns has an entry for each Machine that takes part in shutdownNotice, shutdownWhenIdle or the manager's drain, by name.
 	Shutdowns map[string]scaledown.Shutdown
 	// NoticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
 	NoticeExpiry time.Time

@@ -18,6 +18,7 @@ package decide
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -80,9 +81,9 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
 
-	skipped := o.DescribeSkippedDrain(d)
-	if skipped != "" {
-		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.DrainTimedOutReason, skipped))
+	losses := o.LossesOfScaleDown(d)
+	if len(losses) > 0 {
+		return windowFailed(status.NewFailedWindow(realNow, losses[0].Reason, losses[0].Message))
 	}
 
 	removed := o.Current.ScaledAway(o.Machines)
@@ -149,11 +150,26 @@ func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))
 }
 
-// DescribeSkippedDrain returns a message if a scale-down has waited for a Node in vain, and "" otherwise.
-func (o *Observed) DescribeSkippedDrain(d Step) string {
-	unknown := o.machineWithUnknownNode()
-	if d.Replicas >= o.Current.Replicas || unknown == "" {
-		return ""
+// LossesOfScaleDown returns what a step loses by lowering the replicas, because a wait before that has timed out: for
+// Cluster API to find a Node, or for the manager's own drain. Lost volumes come first.
+func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
+	if d.Replicas >= o.Current.Replicas {
+		return nil
 	}
-	return "Cluster API did not find the Node of Machine " + unknown + " in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout"
+	if unknown := o.machineWithUnknownNode(); unknown != "" {
+		return []*status.Problem{status.NewProblem(v1alpha1.DrainTimedOutReason,
+			"Cluster API did not find the Node of Machine "+unknown+" in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout")}
+	}
+
+	for _, m := range o.Members() {
+		if m.Stage != scaledown.Removing || m.Attempt.LossReason == "" {
+			continue
+		}
+		position := len(losses)
+		if m.Attempt.LossReason == v1alpha1.VolumeDetachTimedOutReason {
+			position = 0
+		}
+		losses = slices.Insert(losses, position, status.NewProblem(m.Attempt.LossReason, m.Attempt.Message))
+	}
+	return losses
 }

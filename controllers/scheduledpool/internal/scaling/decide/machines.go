@@ -19,6 +19,7 @@ package decide
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -34,15 +35,15 @@ func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) scaledown.DrainLimit
 	return o.Current.DrainLimitOf(m)
 }
 
-// SetShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that
-// took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
+// SetShutdown moves a Machine to another stage, which discards its Pod count and the result of its drain. Without a
+// stage, a Machine that took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
 func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	current := scaledown.ShutdownOf(machine)
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = scaledown.Reopening
 	}
 
-	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since
+	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since && equality.Semantic.DeepEqual(desired.DrainLimit, current.DrainLimit)
 	keepsNotice := desired.Drain.Equal(current.Drain) && slices.Equal(desired.Notices, current.Notices)
 	if !keepsStage || !keepsNotice {
 		desired.SetOn(machine)

@@ -46,6 +46,8 @@ type Observed struct {
 	Topology  *ownership.TopologyEntry
 	Owners    ownership.Owners
 
+	// ManagerDrains is true if the manager drains the surplus Nodes, because Cluster API would not.
+	ManagerDrains bool
 	// TakeOverPolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
 	TakeOverPolicyMissing bool
 	// Rejection is the error with which the API server would reject the pool's own size. Only the conditions depend on it.
@@ -58,6 +60,7 @@ func Observe(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machi
 	if len(in.Sources) > 0 || p.WasScheduled() { // Most pools have no schedule, and parsing managedFields is slow.
 		o.Owners = ownership.Of(p)
 	}
+	o.ManagerDrains = in.ManagerDrains
 	in.Paused = pause.Of(p) != nil
 	in.Reset = o.wasResetToDefault()
 	in.UnknownNodes = o.machineWithUnknownNode() != ""

@@ -39,8 +39,8 @@ import (
 type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
-	// isCordoned and hasUnusableNode are set by [Observed.sortByRank], if the Node is known.
-	isCordoned, hasUnusableNode bool
+	// These fields are set by [Observed.sortByRank], if the Node is known.
+	isCordoned, isProtected, hasUnusableNode bool
 }
 
 // Members returns the Machines that are not terminating.
@@ -78,6 +78,7 @@ type rank int
 
 const (
 	marked rank = iota
+	draining
 	markedByOthers
 	unusableAtRemoval
 	closing
@@ -104,6 +105,8 @@ func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
 		return marked
+	case m.Stage == scaledown.Draining:
+		return draining
 	case metav1.HasAnnotation(m.Machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
 		return markedByOthers
 	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
@@ -114,7 +117,7 @@ func (m Member) rank(why purpose) rank {
 		return notified
 	case m.isUnusable():
 		return unusable
-	case m.Protected: // The Node has the cluster-autoscaler's scale-down-disabled annotation.
+	case m.Protected || m.isProtected: // The Node has the cluster-autoscaler's scale-down-disabled annotation.
 		return protected
 	case m.Pods == nil:
 		return uncounted
@@ -154,6 +157,7 @@ func (o *Observed) readNodes(members []Member) {
 		node, known := o.CachedNode(m.Machine.Status.NodeRef.Name)
 		if known && m.Machine.Status.NodeRef.IsDefined() {
 			m.isCordoned = node.Spec.Unschedulable && !shutdown.IsProtected(node)
+			m.isProtected = o.Scheduled.IsDraining() && shutdown.IsProtected(node) // A drain does not wait for a count.
 			m.hasUnusableNode = !workload.IsUsableExceptForCordon(node, taints)
 		}
 	}

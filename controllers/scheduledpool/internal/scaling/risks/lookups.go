@@ -76,13 +76,29 @@ func (l *Lookups) object(ctx context.Context, namespace string, ref clusterv1.Co
 	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) { return l.read(ctx, key, ref) })
 }
 
-// isUnmanagedControlPlane reports whether an initialized control plane is known to lack status.externalManagedControlPlane.
-// It does not reuse the result of [Lookups.object], which can be from before the provider wrote that status.
-func (l *Lookups) isUnmanagedControlPlane(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) bool {
+// controlPlaneType is what a control plane reports in status.externalManagedControlPlane.
+type controlPlaneType int
+
+const (
+	unreadable controlPlaneType = iota
+	unmanaged
+	externallyManaged
+)
+
+// controlPlaneType reads an initialized control plane. It does not reuse the result of [Lookups.object], which can be from
+// before the provider wrote its status.
+func (l *Lookups) controlPlaneType(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) controlPlaneType {
 	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
-	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (bool, error) {
+	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (controlPlaneType, error) {
 		controlPlane, err := l.read(ctx, key, ref)
-		return err == nil && !util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}), err
+		switch {
+		case err != nil:
+			return unreadable, err
+		case util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}):
+			return externallyManaged, nil
+		default:
+			return unmanaged, nil
+		}
 	})
 }
 

@@ -65,11 +65,11 @@ func controlPlaneConditions(machinesReason string, initialized metav1.ConditionS
 	}
 }
 
-func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
+func TestPoolIsAtRiskIfClusterAPISkipsTheDrainAndTheManagerDoesNotDrain(t *testing.T) {
 	const none, some, noWarning = clusterv1.NoReplicasReason, clusterv1.ReadyReason, "^$"
 	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
-	unreadable := hosted
-	unreadable.Name = "other"
+	missing := hosted
+	missing.Name = "other"
 	for name, row := range map[string]struct {
 		ref         clusterv1.ContractVersionedObjectReference
 		machines    string
@@ -83,7 +83,7 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 		"a control plane with Machines":      {ref: hosted, machines: some, initialized: "True", want: noWarning},
 		"an external control plane":          {ref: hosted, machines: none, initialized: "True", external: true, want: noWarning},
 		"a control plane that is starting":   {ref: hosted, machines: none, initialized: "False", want: noWarning},
-		"an unreadable control plane":        {ref: unreadable, machines: none, initialized: "True", want: noWarning},
+		"an unreadable control plane":        {ref: missing, machines: none, initialized: "True", want: noWarning},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := NewFixture(1, Closed(nil, sizing.Exactly(0)))
@@ -91,7 +91,12 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 			f.Cluster.Status.Conditions = controlPlaneConditions(row.machines, row.initialized)
 			controlPlane := objectOf(hosted)
 			controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": row.external}
-			NewWithT(t).Expect(clusterDrainRisk(t.Context(), f.Observe(), lookupsOf(controlPlane))).To(MatchRegexp(row.want))
+			g, l := NewWithT(t), lookupsOf(controlPlane)
+			g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(MatchRegexp(row.want))
+
+			f.ManagerDrains = MaySkipDrain(t.Context(), f.Cluster, l)
+			g.Expect(f.ManagerDrains).To(Equal(row.want != noWarning || row.ref == missing))
+			g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(BeEmpty())
 		})
 	}
 }

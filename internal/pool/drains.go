@@ -1,0 +1,71 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package pool
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+)
+
+// addManagersDrains counts the Machines that the manager is draining as surplus, and describes the longest removal.
+func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
+	for _, m := range drainingMachines(machines) {
+		state := scaledown.ShutdownOf(m)
+		started := shutdown.DrainOf(m).Started
+		limit := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{})
+		progress.Surplus++
+		progress.DeletionTimeout = max(progress.DeletionTimeout, scaledown.DeletionTimeout(limit, m))
+		isLongest := progress.DeletingSince.IsZero() || !started.IsZero() && started.Before(progress.DeletingSince)
+		if isLongest {
+			progress.DeletingSince = started
+			progress.Removal = describeManagersDrain(m, state.Attempt)
+			progress.DrainIsUnlimited = limit.TimeoutOf(m) == 0 && !state.Attempt.IsOver
+		}
+	}
+}
+
+func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) string {
+	switch {
+	case annotations.HasPaused(m):
+		return "Machine " + m.Name + " cannot be drained, because it has the annotation " + clusterv1.PausedAnnotation
+	case attempt.IsOver:
+		return "the drain of Machine " + m.Name + " has ended. If the pool is rolling out, it shrinks after the rollout"
+	default:
+		return strings.TrimSuffix("the manager is draining the Node of Machine "+m.Name+": "+attempt.Message, ": ")
+	}
+}
+
+// drainingMachines returns the Machines in the stage Draining, sorted by name.
+func drainingMachines(machines []clusterv1.Machine) (draining []*clusterv1.Machine) {
+	for i := range machines {
+		m := &machines[i]
+		if m.DeletionTimestamp.IsZero() && scaledown.ShutdownOf(m).Stage == scaledown.Draining {
+			draining = append(draining, m)
+		}
+	}
+
+	slices.SortFunc(draining, func(a, b *clusterv1.Machine) int { return cmp.Compare(a.Name, b.Name) })
+	return draining
+}
