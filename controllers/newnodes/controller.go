@@ -151,7 +151,7 @@ func (r *Reconciler) reconcileNode(ctx context.Context, s scope, state *clusterS
 
 	isEnding := isHeld && found.hasEnded()
 	if !isEnding { // The end of a hold must not depend on further reads.
-		found, err = r.addNeeds(ctx, s, state.reads, found)
+		found, err = r.addNeeds(ctx, s, state, found)
 	}
 	if apierrors.IsForbidden(err) {
 		ctrl.LoggerFrom(ctx).V(1).Info("A new Node is not held, because the kubeconfig may not read DaemonSets or Pods", "Node", klog.KObj(node))

@@ -116,6 +116,27 @@ func TestReconcileOpensANodeOnlyForAPodThatItMayNeed(t *testing.T) {
 	}
 }
 
+func TestReconcileOpensANodeOnlyBrieflyForPodsThatAreNotBound(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("a")
+	f.register("a")
+	spec := corev1.PodSpec{HostNetwork: true, Tolerations: []corev1.Toleration{tolerating(corev1.TaintNodeNotReady)}}
+	for _, name := range []string{"stuck-1", "stuck-2"} {
+		f.add(f.remote, &corev1.Pod{ObjectMeta: f.meta("net", name), Spec: spec})
+	}
+	f.Expect(f.stateAfter(0)).To(Equal("open for Pod net/stuck-1"))
+	f.Expect(f.stateAfter(5*time.Second)).To(Equal("held"), "both Pods have had their attempt")
+
+	cni := f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "cni"}, spec.Tolerations...)
+	f.Expect(f.stateAfter(10*time.Second)).To(Equal("open for DaemonSet net/cni"), "a new cause does not wait")
+	f.bindPodOf(cni, "a")
+	f.Expect(f.stateAfter(time.Second)).To(Equal("held"))
+
+	f.Expect(f.stateAfter(40 * time.Second)).To(Equal("open for Pod net/stuck-1"))
+	f.Expect(f.stateAfter(9*time.Second)).To(Equal("open for Pod net/stuck-1"), "the second attempt is longer")
+	f.Expect(f.stateAfter(time.Second)).To(Equal("held"))
+}
+
 func TestReconcileOpensANodeForALateCNIAlsoDuringAPause(t *testing.T) {
 	f := newFixture(t)
 	f.addMachine("a")

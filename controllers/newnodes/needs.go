@@ -63,16 +63,16 @@ func (o obstacles) keepOut(name string, pod *corev1.PodSpec) bool {
 	return mayHelp && (isAwaited || !gate.ToleratesAll(pod.Tolerations, o.own))
 }
 
-// findNeeded names a Pod or DaemonSet that a starting Node may need, and that only its own taints keep out. It returns ""
-// if there is none. Nothing declares which Pods make a Node usable, but they tolerate Kubernetes' taints of a starting Node.
-func (r *reads) findNeeded(ctx context.Context, o obstacles) (string, error) {
+// findNeeded names the Pods and DaemonSets that a starting Node may need, and that its own taints keep out. Nothing
+// declares which Pods make a Node usable, but they tolerate Kubernetes' taints of a starting Node.
+func (r *reads) findNeeded(ctx context.Context, o obstacles) (names []string, err error) {
 	if len(o.own) == 0 && !gate.IsOpen(o.node) {
-		return "", nil
+		return nil, nil
 	}
 
 	daemonSets, err := r.daemonSets(ctx)
 	if err != nil {
-		return "", err
+		return nil, err
 	}
 
 	for i := range daemonSets {
@@ -83,8 +83,11 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles) (string, error) {
 		}
 
 		served, err := r.nodesWithPodOf(ctx, ds)
-		if err != nil || !served.Has(o.node.Name) {
-			return name, err
+		if err != nil {
+			return nil, err
+		}
+		if !served.Has(o.node.Name) {
+			names = append(names, name)
 		}
 	}
 
@@ -94,10 +97,10 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles) (string, error) {
 		name := describe("Pod", pod)
 		fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(o.node) // An invalid term matches no Node.
 		if fits && o.keepOut(name, &pod.Spec) && gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
-			return name, nil
+			names = append(names, name)
 		}
 	}
-	return "", err
+	return names, err
 }
 
 // findWebhook describes a webhook that is down, and that must admit the Pod of one of the agents. It returns "" if there is

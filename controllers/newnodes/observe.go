@@ -111,8 +111,8 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 
 // addNeeds adds what only the workload cluster's DaemonSets and Pods show. After an error, the Node gets no hold, because
 // that hold could block its start.
-func (r *Reconciler) addNeeds(ctx context.Context, s scope, shared *reads, found situation) (_ situation, err error) {
-	node := found.node
+func (r *Reconciler) addNeeds(ctx context.Context, s scope, state *clusterState, found situation) (_ situation, err error) {
+	node, shared := found.node, state.reads
 	isRecent := isNew(node, found.now) || gate.IsOpen(node)
 
 	var agents []client.ObjectKey
@@ -138,11 +138,15 @@ func (r *Reconciler) addNeeds(ctx context.Context, s scope, shared *reads, found
 	}
 
 	if isStarting(node) {
-		found.needed, err = shared.findNeeded(ctx, obstaclesOf(found))
+		names, err := shared.findNeeded(ctx, obstaclesOf(found))
+		if err != nil {
+			return found, err
+		}
+		found.needed = state.attemptsOf(node).firstDue(names, found.now)
 	}
 
 	// A hold that the user has asked for keeps the webhook's Pod out anyway.
-	if err == nil && found.needed == "" && !taints.IsHeldOnRequest(node) {
+	if found.needed == "" && !taints.IsHeldOnRequest(node) {
 		found.needed, err = shared.findWebhook(ctx, node, agents)
 	}
 	return found, err

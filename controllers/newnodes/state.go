@@ -44,6 +44,7 @@ type clusterState struct {
 
 type nodeState struct {
 	readySince time.Time
+	attempts   attempts
 	// outdatedVersion is a resourceVersion that a write has replaced or found outdated. The watch will deliver a newer one.
 	outdatedVersion string
 }
@@ -65,6 +66,15 @@ func (c *clusterState) observeReadiness(node *corev1.Node, now time.Time) time.T
 		c.nodes[node.UID] = state
 	}
 	return state.readySince
+}
+
+func (c *clusterState) attemptsOf(node *corev1.Node) attempts {
+	state := c.nodes[node.UID]
+	if state.attempts == nil {
+		state.attempts = attempts{}
+		c.nodes[node.UID] = state
+	}
+	return state.attempts
 }
 
 func (c *clusterState) markOutdated(node *corev1.Node) {
