@@ -42,6 +42,8 @@ func TestNodeReportsHold(t *testing.T) {
 	missing := condition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.PendingTaintMissingReason, "Add the taint")
 	held := ContainSubstring("The Node is held: " + v1alpha1.PendingTaint + " keeps new Pods off it")
 	cause := ContainSubstring("The controller reports NodeHeld=True (NodeHeldTooLong). Check the CNI.")
+	open := node("False", "")
+	open.Annotations = map[string]string{v1alpha1.OpenForAnnotation: "Pod net/cni"}
 	for name, row := range map[string]struct {
 		situation Situation
 		want      types.GomegaMatcher
@@ -52,6 +54,9 @@ func TestNodeReportsHold(t *testing.T) {
 			And(held, HavePrefix("Conflict: Taint workload:NoSchedule"))},
 		"paused": {Situation{ScheduledMachine: scheduled(isPaused), Node: node("True", "", pendingTaint)},
 			And(held, ContainSubstring("keeps the pending taint, which blocks new Pods, while reconciliation is paused"))},
+		"automatically, and paused": {Situation{ScheduledMachine: scheduled(isPaused), Node: node("True", "", taints.AutomaticHold())},
+			And(held, ContainSubstring("at most for a minute"), Not(ContainSubstring("keeps the pending taint")))},
+		"open":       {Situation{ScheduledMachine: scheduled(), Node: open}, ContainSubstring("not held at the moment, because it may need Pod net/cni.")},
 		"in a pool":  {Situation{Pool: &Pool{}, Node: node("False", "", pendingTaint)}, held},
 		"unreadable": {Situation{ScheduledMachine: scheduled(tooLong), NodeProblem: errors.New("forbidden")}, cause},
 		"released while paused": {Situation{ScheduledMachine: scheduled(tooLong, isPaused), Node: node("True", "")},

@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -120,9 +121,15 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 		}
 	}
 
-	if taints.IsHeld(node) {
+	switch {
+	case taints.IsHeldOnRequest(node):
 		result = append(result, Taint{Text: fmt.Sprintf(
 			"The Node is held: %s keeps new Pods off it, at least until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
+	case taints.IsHeldAutomatically(node):
+		result = append(result, Taint{Text: fmt.Sprintf(
+			"The Node is held: %s keeps new Pods off it until it has all declared taints, but at most for a minute after it is Ready.", v1alpha1.PendingTaint)})
+	case gate.IsOpen(node):
+		result = append(result, Taint{Text: "The Node is not held at the moment, because it may need " + node.Annotations[v1alpha1.OpenForAnnotation] + "."})
 	}
 	return result
 }
