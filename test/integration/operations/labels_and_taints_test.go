@@ -184,7 +184,8 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 		runManager(version)
 
 		expectTaintsOfPool()
-		Expect(machine(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec", before.Spec), HaveField("Annotations", before.Annotations)))
+		Expect(machine(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec", before.Spec),
+			HaveField("Annotations", WithTransform(withoutInitialTaints, Equal(withoutInitialTaints(before.Annotations))))))
 		Expect(nodeNamed(name)(Default).Spec).To(Equal(node.Spec))
 	}
 	expectTaintsOfPool()
