@@ -44,7 +44,7 @@ var _ = It("The Pods of a StatefulSet that start before the agent end up with Ae
 	registered, err := env.Register(ctx, "overtaken", workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	expectations.StartManager(env, environment.ManagerOptions{})
-	node, err := workload.AddNode(ctx, "one")
+	node, err := workload.AddNode(ctx, "one", cluster.WithTaints())
 	Expect(err).NotTo(HaveOccurred())
 	Expect(node.WaitForBoot(ctx)).To(Succeed())
 
