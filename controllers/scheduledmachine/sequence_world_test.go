@@ -168,12 +168,13 @@ func (w *world) startManager() {
 	keeper := &nodes.Keeper{APIReader: live, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
 	writer := status.Writer{Client: cached, Live: live, Cache: statusCache, Recorder: recorder}
+	tainter := &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: live, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
-			Nodes: w.nodesToDrain(),
+			Nodes: w.nodesToDrain(), RecordInitialTaints: tainter.RecordInitialTaints,
 		}), watches: append([]string{"MachineDeployment"}, managementKinds...)},
-		{Reconciler: &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}, minDelay: time.Minute,
+		{Reconciler: tainter, minDelay: time.Minute,
 			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},
 		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,
 			watches: []string{"ScheduledMachine", "Machine", "ScheduleOverride", "Node"}},
