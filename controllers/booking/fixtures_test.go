@@ -111,7 +111,7 @@ func (f *fixture) start() {
 // reconcile updates the status of the Cluster's Bookings.
 func (f *fixture) reconcile() ctrl.Result {
 	r := &Reconciler{Client: f.Client, Clock: f.clock, Recorder: f.recorder}
-	r.whyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+	r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 		return f.nodeProblem, !f.isConnecting
 	}
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }

@@ -33,7 +33,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -47,7 +46,7 @@ const (
 // NodeReader reads the Nodes of workload clusters.
 type NodeReader interface {
 	// WhyUnschedulable explains why a Node accepts no Pods. known is false if the Node cannot be read.
-	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (why string, known bool)
+	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (why string, known bool)
 }
 
 // nodeCache is a [NodeReader] that also returns the Nodes, which tells a cordon from a failure.

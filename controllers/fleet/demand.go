@@ -19,7 +19,6 @@ package fleet
 import (
 	"context"
 	"math"
-	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -34,7 +33,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // maxDemandAge limits how long a demand is reused. It covers inputs that are not part of the snapshot's revision,
@@ -60,13 +58,12 @@ type demand struct {
 	stopSince time.Time
 	grace     time.Duration
 
-	// The fields up to taints apply only to pools. schedules names their enabled ScheduledPools.
+	// The fields up to cleanup apply only to pools. schedules names their enabled ScheduledPools.
 	schedules           []string
 	excess              int32
 	excessMessage       string
 	pendingEdge         string
 	activation, cleanup time.Time
-	taints              []v1alpha1.NodeTaint
 
 	// The demand is valid for this version of the object and of its Cluster's Bookings, from one time until another.
 	bookingRevision uint64
@@ -169,11 +166,5 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	if !d.suspended && !decision.AllowsSurplus() {
 		d.limit = decision.Limit()
 	}
-	if ref, found := variables.PoolOf(p.Object); found {
-		d.taints, _, _ = variables.NodeTaintsOf(owner.object, ref) // The pool's Machines report an invalid variable.
-	}
-
-	stored, _ := p.Taints() // An invalid annotation declares no taints.
-	d.taints = slices.Concat(d.taints, stored.All())
 	return d, nil
 }

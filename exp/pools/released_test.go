@@ -307,7 +307,7 @@ func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.Sched
 	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.schedule)
 	r := &scheduledpool.StatusReconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
 	r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
-	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) { return "", true }
+	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) { return "", true }
 	g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 	g.Expect(s.Get(s.t.Context(), key, s.schedule)).To(Succeed())
 	return s.schedule.Status

@@ -32,7 +32,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -97,7 +96,7 @@ var ready = corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.N
 func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Unschedulable: true}})
 	ask := func(node string) []any {
-		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node, nil)
+		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node)
 		return []any{why, known}
 	}
 	g.Expect(ask("a")).To(HaveExactElements(HavePrefix("Node a is cordoned: run `kubectl uncordon a`"), true))
@@ -106,9 +105,9 @@ func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	g.Expect(ask("a")).To(HaveExactElements("", false))
 }
 
-func TestWhyUnschedulableCountsAStartupKeyEvenIfItIsDeclared(t *testing.T) {
+func TestWhyUnschedulableCountsAStartupKey(t *testing.T) {
 	const key = "example.com/prod-not-ready"
 	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
-	why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a", []v1alpha1.NodeTaint{{Key: key}})
+	why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a")
 	NewWithT(t).Expect(why).To(Equal("Node a has the taint " + key))
 }

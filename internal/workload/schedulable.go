@@ -34,7 +34,7 @@ import (
 // WhyUnschedulable explains why a Node is not usable, and makes sure that the controller watches the
 // Nodes of its cluster. why is "" if the Node accepts Pods. If known is false, the Node could not be read,
 // and the caller should keep its last result and retry.
-func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, _ []v1alpha1.NodeTaint) (why string, known bool) {
+func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (why string, known bool) {
 	node, known := n.Cached(ctx, cluster, name)
 	if !known {
 		return "", false

@@ -18,14 +18,12 @@ package workload
 
 import (
 	corev1 "k8s.io/api/core/v1"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // IsUsableExceptForCordon applies the rule of [Nodes.WhyUnschedulable] to a Node as if it were not cordoned. A scale-down
 // ranks a cordon separately, because a cordoned Node can run protected Pods.
-func IsUsableExceptForCordon(node *corev1.Node, declared []v1alpha1.NodeTaint) bool {
+func IsUsableExceptForCordon(node *corev1.Node) bool {
 	uncordoned := *node
 	uncordoned.Spec.Unschedulable = false
-	return whyUnschedulable(&uncordoned, declared) == ""
+	return whyUnschedulable(&uncordoned) == ""
 }

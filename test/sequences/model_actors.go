@@ -31,7 +31,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
@@ -137,7 +136,7 @@ func repair(o *clusterv1.Machine) {
 	}
 }
 
-func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node string, _ []v1alpha1.NodeTaint) (string, bool) {
+func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node string) (string, bool) {
 	switch {
 	case m.nodeHas(node, gatedAnnotation):
 		return "Node " + node + " is gated", true

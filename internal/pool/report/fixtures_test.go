@@ -132,7 +132,7 @@ func (f *fixture) cordon(joined time.Duration, names ...string) {
 	}
 }
 
-func (f *fixture) whyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string, _ []v1alpha1.NodeTaint) (string, bool) {
+func (f *fixture) whyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (string, bool) {
 	node, known := f.readNode(ctx, cluster, name)
 	if node.Spec.Unschedulable {
 		return name + " accepts no Pods", known

@@ -20,8 +20,6 @@ import (
 	"context"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
 // NodeReader reads Nodes for one reconcile, and notes whether it has missed any that are about to arrive.
@@ -34,8 +32,8 @@ type NodeReader struct {
 }
 
 // WhyUnschedulable is a [WhyUnschedulableFunc].
-func (n *NodeReader) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool) {
-	reason, known = n.Read(ctx, cluster, node, declared)
+func (n *NodeReader) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool) {
+	reason, known = n.Read(ctx, cluster, node)
 	if !known && n.Awaits != nil && n.Awaits(cluster) {
 		n.Missed = true
 	}

@@ -309,7 +309,7 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 }
 
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
-type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string, declared []v1alpha1.NodeTaint) (reason string, known bool)
+type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool)
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read. If read is nil, a cordoned Node counts as missing during a start.
@@ -320,7 +320,7 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 	for i := range o.pools {
 		p := &o.pools[i]
 		if !p.clusterIsUnwatched { // The manager never connects to a Cluster that its watch filter excludes.
-			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node, p.taints) })
+			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node) })
 		}
 		if read != nil {
 			p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })

@@ -79,7 +79,7 @@ func newCluster() *clusterv1.Cluster {
 func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
 	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }
-	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 		return "", nodesAreKnown
 	}
 	return r

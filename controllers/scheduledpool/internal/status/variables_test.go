@@ -53,7 +53,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	restart := func() {
 		r = &variablesReconciler{parent: restarted(c, true)}
 		r.parent.Recorder = recorder
-		r.whyUnschedulable = func(context.Context, client.ObjectKey, string, []v1alpha1.NodeTaint) (string, bool) {
+		r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 			return unschedulable, true
 		}
 	}

@@ -30,7 +30,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -151,14 +150,13 @@ func (o *Observed) readNodes(members []Member) {
 		return
 	}
 
-	taints := declared.TaintsOf(declared.Sources{Cluster: o.Cluster, Member: o.Pool.Object, Pool: o.Pool}).List
 	for i := range members {
 		m := &members[i]
 		node, known := o.CachedNode(m.Machine.Status.NodeRef.Name)
 		if known && m.Machine.Status.NodeRef.IsDefined() {
 			m.isCordoned = node.Spec.Unschedulable && !shutdown.IsProtected(node)
 			m.isProtected = o.Scheduled.IsDraining() && shutdown.IsProtected(node) // A drain does not wait for a count.
-			m.hasUnusableNode = !workload.IsUsableExceptForCordon(node, taints)
+			m.hasUnusableNode = !workload.IsUsableExceptForCordon(node)
 		}
 	}
 }
