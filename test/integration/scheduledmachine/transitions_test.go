@@ -110,7 +110,7 @@ func phases(sm *v1alpha1.ScheduledMachine) func() []v1alpha1.Phase {
 var _ = Describe("Schedule transitions", func() {
 	It("create and delete the Machine on time", expectations.MainPath, func() {
 		first := now.TransitionTime()
-		end, second := minutes(first, 1), minutes(first, 2)
+		end, second := minutes(first, 1), minutes(first, 3) // A gap of one minute would be closed.
 		last := minutes(second, 30)
 		sm := create("edges", windows(first, end, second, last), grace("3s"))
 		seen := phases(sm)

@@ -60,7 +60,6 @@ Objects created for each window
 
 Taints of each new Node
   workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready.
-  startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending:NoSchedule keeps Pods off the Node until it has all declared taints (holdUntilTainted).
 `
 	g := NewWithT(t)
 	out, err := plugin.ExecuteOffline(t, "preview", "-f", plugintest.BatchWorkerFile(t), "--at", "2026-10-22T10:00")

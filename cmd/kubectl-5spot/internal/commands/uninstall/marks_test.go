@@ -68,7 +68,10 @@ func TestUninstallKnowsEveryAnnotationAndLabel(t *testing.T) {
 	keys := declaredValues(g, `\w*(?:Annotation|Label)(?:Prefix)?`)
 	g.Expect(keys).To(ContainElements(autoscalerTaintsRecord, reclaimCordon, reclaimAgentLabel), "marks.go repeats these keys")
 
-	onlyRead := []string{"cluster.x-k8s.io/labels-from-machine", "cluster-autoscaler.kubernetes.io/scale-down-disabled", "cluster.x-k8s.io/taints-from-machine"}
+	onlyRead := []string{
+		"cluster.x-k8s.io/labels-from-machine", "cluster.x-k8s.io/taints-from-machine",
+		"cluster-autoscaler.kubernetes.io/scale-down-disabled", "cluster-autoscaler.kubernetes.io/safe-to-evict",
+	}
 	others := slices.DeleteFunc(keys, func(key string) bool {
 		isMetricLabel := !strings.Contains(key, "/")
 		return isMetricLabel || strings.HasPrefix(key, keyPrefix)

@@ -23,7 +23,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/internal/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -37,16 +36,13 @@ func TestScaleDownRemovesCordonedNodesFirst(t *testing.T) {
 }
 
 func TestScaleDownRemovesANodeFirstIfTheStatusCountsItAsUnusable(t *testing.T) {
-	const declaredKey = "example.com/reserved-not-ready"
 	for key, want := range map[string]string{
 		"example.com/agent-not-ready":                    "1 b:Removing",
 		"node.cloudprovider.kubernetes.io/uninitialized": "1 b:Removing",
 		v1alpha1.PendingTaint:                            "1 b:Removing",
 		"example.com/reserved":                           "1",
-		declaredKey:                                      "1",
 	} {
 		f := NewFixture(2, Closed(new(sizing.Exactly(2)), sizing.Exactly(1))).WithMachines("a", "b")
-		(&pool.Taints{List: []v1alpha1.NodeTaint{{Key: declaredKey, Effect: "NoSchedule"}}}).SetOn(f.MD.Annotations)
 		f.Tainted = map[string]string{"b": key}
 		NewWithT(t).Expect(f.Settle()).To(Equal(want), key)
 	}
