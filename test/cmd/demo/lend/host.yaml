@@ -12,6 +12,7 @@ spec:
   nodeDrainTimeout: 5m          # Then return the host to its owner, even if Pods remain.
   nodeTaints:
   - {key: lent, value: "true", effect: NoSchedule}
+  holdUntilTainted: true        # A reused host can be Ready before the manager sees it.
   bootstrapRef: {apiGroup: bootstrap.cluster.x-k8s.io, kind: HostConfigTemplate, name: lent-hosts}
   infrastructureSpec:
     apiVersion: infrastructure.cluster.x-k8s.io/v1beta2

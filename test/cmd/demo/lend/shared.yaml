@@ -15,5 +15,7 @@ metadata:
 spec:
   template:
     spec:
+      # holdUntilTainted needs each Node to register with this taint.
+      nodeTaints: [{key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule}]
       # Aether does not gate a virtual node. No agent could start on a simulated host of make demo NODES=kubelet.
       nodeLabels: {type: virtual-kubelet}
