@@ -121,13 +121,13 @@ func compileWindows(errs *field.ErrorList, path *field.Path, specs []v1alpha1.Wi
 	return windows
 }
 
-// closeGaps extends each window that ends one minute before a window starts. A user who writes 23:59 before 00:00 means
-// no gap, and the gap would remove every Machine. The days do not matter, because one more minute does no harm.
+// closeGaps extends each window that ends one minute before a window starts, or before midnight, when exceptions start.
+// Its author means no gap, and the gap would remove every Machine. The days do not matter, because one more minute does no harm.
 func closeGaps(windows []window) {
 	for i, w := range windows {
 		nextMinute := (w.end + 1) % minutesInDay
 		lastsAllDay := w.length() == minutesInDay
-		if !lastsAllDay && slices.ContainsFunc(windows, func(other window) bool { return other.start == nextMinute }) {
+		if !lastsAllDay && (nextMinute == 0 || slices.ContainsFunc(windows, func(other window) bool { return other.start == nextMinute })) {
 			windows[i].end = nextMinute
 		}
 	}

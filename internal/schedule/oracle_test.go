@@ -120,7 +120,7 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 	for i, w := range o.windows {
 		end, _ := time.Parse("15:04", w.End)
 		later := end.Add(time.Minute).Format("15:04")
-		if w.Start != w.End && slices.ContainsFunc(spec.Windows, func(next v1alpha1.Window) bool { return next.Start == later }) {
+		if w.Start != w.End && (later == "00:00" || slices.ContainsFunc(spec.Windows, func(next v1alpha1.Window) bool { return next.Start == later })) {
 			o.windows[i].End = later
 		}
 	}

@@ -516,7 +516,7 @@ spec:
                     end:
                       description: |-
                         end is the time at which the window closes (exclusive), as HH:MM. If end is not later than start, the
-                        window closes on the following day. If a window starts one minute after end, as at 00:00 after 23:59, this
+                        window closes on the following day. If a window or the next day starts one minute after end, this
                         window lasts until then.
                       maxLength: 32
                       type: string
