@@ -45,7 +45,7 @@ func (c withEvictions) GetRESTConfig(context.Context, client.ObjectKey) (*rest.C
 
 // RoundTrip answers an eviction as an API server does, including the header that asks for a retry.
 func (c withEvictions) RoundTrip(request *http.Request) (*http.Response, error) {
-	defer request.Body.Close()
+	defer func() { _ = request.Body.Close() }()
 	eviction := &policyv1.Eviction{}
 	if err := json.NewDecoder(request.Body).Decode(eviction); err != nil {
 		return nil, err
