@@ -86,6 +86,7 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 		stop()
 		expectBlockedDrain()
 
+		DeferCleanup(now.Reset) // Otherwise, each fault in a later spec is overdue at once.
 		now.Jump(now.Now().Add(21 * time.Minute))
 		Eventually(expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + v1alpha1.HostNotDeletedReason))
 		Eventually(expectations.Events(ctx, env.Client, sp, v1alpha1.HostNotDeletedReason)).Should(ContainElement(And(
