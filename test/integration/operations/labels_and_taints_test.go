@@ -166,6 +166,7 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 		})))
 	sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, name, "batch", environment.AlwaysOpen()), func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.GracefulShutdownTimeout = "0s"
+		sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "5m", "30m" // The CRD of the earlier release stores these defaults.
 	})
 	expectTaintsOfPool := func() {
 		GinkgoHelper()
