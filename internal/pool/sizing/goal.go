@@ -129,3 +129,9 @@ func (g Goal) nextReplicas(s State) int32 {
 	}
 	return s.seen.Next.Min
 }
+
+// WithoutNextReplicas returns a state in which the pool does not grow to its next size when it loses its schedules.
+func (s State) WithoutNextReplicas() State {
+	s.seen.Next.Min = 0
+	return s
+}

@@ -198,10 +198,15 @@ func resize(p pool.Pool, size finalSize) {
 	annotations.AddAnnotations(p, sizing.State{Bounds: size.Bounds}.Annotations())
 }
 
-// resizeAndRecord makes the final size the pool's own. The saved size is dropped, because the manager would restore it
-// when the last schedule is deleted.
+// resizeAndRecord makes the final size the pool's own. The saved size and the next size are dropped, because the manager
+// would apply them when the last schedule is deleted. The next size can be that of a peak.
 func (planned poolPlan) resizeAndRecord() {
 	p := planned.pool
+	seen, found := p.State().WithoutNextReplicas().Annotations()[sizing.SchedulesAnnotation]
+	if found {
+		annotations.AddAnnotations(p, map[string]string{sizing.SchedulesAnnotation: seen})
+	}
+
 	resize(p, planned.final)
 	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: codec.Encode(planned.final)})
 	delete(p.GetAnnotations(), sizing.SavedReplicasAnnotation)
