@@ -61,6 +61,9 @@ spec:
   # clusterctl move annotates a SharedSchedule that it has copied, and deletes it while its status still counts users.
   - name: not-moved
     expression: "!oldObject.metadata.?annotations[?'clusterctl.cluster.x-k8s.io/delete-for-move'].hasValue()"
+  # Server-side apply cannot remove a match condition that another installer has written, so this name must stay.
+  - name: spec-changes-or-shared-schedule-is-deleted
+    expression: request.operation == 'DELETE'
   variables:
   - name: users
     expression: dyn(oldObject).?status.?users.orValue(0)
