@@ -166,7 +166,7 @@ var _ = Describe("A manifest for 5-Spot's v1alpha1", func() {
 		spec := object.Object["spec"].(map[string]any)
 		Expect(spec).To(HaveKeyWithValue("priority", BeNumerically("==", 50)))
 		Expect(spec).To(HaveKeyWithValue("gracefulShutdownTimeout", "5m"))
-		Expect(spec).NotTo(Or(HaveKey("nodeDrainTimeout"), HaveKey("nodeVolumeDetachTimeout")), "a default timeout would override disruption budgets")
+		Expect([]any{spec["nodeDrainTimeout"], spec["nodeVolumeDetachTimeout"]}).To(HaveEach(BeNil()), "a default timeout would override disruption budgets")
 		Expect(spec).To(HaveKeyWithValue("killSwitch", false))
 		Expect(spec["schedule"]).To(HaveKeyWithValue("timezone", "UTC"))
 
