@@ -57,7 +57,15 @@ func (f *exitCodeFlag) set(value string) error {
 
 // fails reports whether the command should exit with [cli.ExitUnhealthy].
 func (f *exitCodeFlag) fails(s selection.Selection, report *overview.Report) bool {
+	if !f.isSet {
+		return false
+	}
+
 	isIncomplete := report.IsEmpty() || len(refsWithoutItem(s, report.Items)) > 0
-	hasWarning := slices.ContainsFunc(report.Items, func(item overview.Item) bool { return item.Health == health.Warning })
-	return f.isSet && (isIncomplete || !report.Healthy || (f.failsOnWarning && hasWarning))
+	if isIncomplete || !report.Healthy {
+		return true
+	}
+
+	isWarning := func(item overview.Item) bool { return item.Health == health.Warning }
+	return f.failsOnWarning && slices.ContainsFunc(report.Items, isWarning)
 }
