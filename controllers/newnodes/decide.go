@@ -122,7 +122,7 @@ func mayHaveAcceptedPods(node *corev1.Node) bool {
 
 	registered, isKnown := changedAt[corev1.NodeMemoryPressure]
 	wasReady := isKnown && changedAt[corev1.NodeReady].Sub(registered) > time.Second
-	return wasReady && !hasCloudTaint(node)
+	return wasReady && !taints.HasCloudTaint(node)
 }
 
 func isNew(node *corev1.Node, now time.Time) bool {
@@ -136,14 +136,10 @@ func isStarting(node *corev1.Node) bool {
 	case corev1.ConditionUnknown:
 		return false
 	case corev1.ConditionTrue:
-		return hasCloudTaint(node)
+		return taints.HasCloudTaint(node)
 	default:
 		return true
 	}
-}
-
-func hasCloudTaint(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == taints.CloudTaint })
 }
 
 // mayNeedStep is a cheap check that is false for almost all running Nodes.

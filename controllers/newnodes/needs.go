@@ -58,7 +58,7 @@ func obstaclesOf(s situation) obstacles {
 // keepOut reports whether the own taints keep out a Pod that can help the Node to start. Without a CNI, only a Pod on the
 // host network can run. name identifies the Pod or its DaemonSet.
 func (o obstacles) keepOut(name string, pod *corev1.PodSpec) bool {
-	mayHelp := pod.HostNetwork || hasCloudTaint(o.node)
+	mayHelp := pod.HostNetwork || taints.HasCloudTaint(o.node)
 	isAwaited := name == o.node.Annotations[v1alpha1.OpenForAnnotation] // The gates have removed their taints for it.
 	return mayHelp && (isAwaited || !gate.ToleratesAll(pod.Tolerations, o.own))
 }
@@ -91,7 +91,7 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles) (names []string, er
 		}
 	}
 
-	pods, err := r.waitingPods(ctx, !hasCloudTaint(o.node))
+	pods, err := r.waitingPods(ctx, !taints.HasCloudTaint(o.node))
 	for i := range pods {
 		pod := &pods[i]
 		name := describe("Pod", pod)

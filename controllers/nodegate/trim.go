@@ -31,6 +31,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // cachedPod is the form in which Pods are cached. Even an empty corev1.Pod is eight times larger, and a cluster
@@ -89,7 +90,7 @@ func trimNode(node *corev1.Node) *corev1.Node {
 	}
 
 	if slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool {
-		return strings.HasSuffix(t.Key, gate.KeySuffix) && t.Key != corev1.TaintNodeNotReady && !gate.Key(t.Key).TaintedByGate(node)
+		return taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady && !gate.Key(t.Key).TaintedByGate(node)
 	}) {
 		managers := fields.Managers(node, "spec", "taints")
 		kept.ManagedFields = slices.DeleteFunc(slices.Clone(node.ManagedFields), func(e metav1.ManagedFieldsEntry) bool { return !managers.Has(e.Manager) })

@@ -56,9 +56,6 @@ func (k Key) WaitsFor(a Agent, node *corev1.Node) bool {
 	return WouldRunWithTaints(a.DaemonSet, node, obstacles)
 }
 
-// KeySuffix is the end of the taint key of every gate.
-const KeySuffix = "not-ready"
-
 // ToleratedBy reports whether a Pod tolerates the taint that a gate with this key adds.
 func (k Key) ToleratedBy(pod *corev1.PodSpec) bool {
 	return ToleratesAll(pod.Tolerations, []corev1.Taint{k.Taint()})
@@ -164,7 +161,7 @@ func TaintAnnotations(node *corev1.Node) map[string]string {
 	var kept metav1.ObjectMeta
 	// This annotation tells a Node's declared taints from those of gates.
 	owned := node.Annotations[v1alpha1.AppliedTaintsAnnotation]
-	if strings.Contains(owned, KeySuffix) {
+	if strings.Contains(owned, taints.StartupKeySuffix) {
 		metav1.SetMetaDataAnnotation(&kept, v1alpha1.AppliedTaintsAnnotation, owned)
 	}
 
@@ -196,7 +193,7 @@ func mayBeTemporary(node *corev1.Node, t corev1.Taint) bool {
 
 // mayBelongToGate reports whether a NodeGate can have the key of the taint. Callers handle Aether's key themselves.
 func mayBelongToGate(node *corev1.Node, t corev1.Taint) bool {
-	looksLikeGate := t.Key != TaintKey && strings.HasSuffix(t.Key, KeySuffix)
+	looksLikeGate := t.Key != TaintKey && taints.IsStartupKey(t.Key)
 	return looksLikeGate && !isDeclared(node, t.Key)
 }
 

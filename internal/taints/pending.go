@@ -27,6 +27,11 @@ import (
 // CloudTaint keeps Pods off a Node until a cloud controller manager has initialized it.
 const CloudTaint = "node.cloudprovider.kubernetes.io/uninitialized"
 
+// HasCloudTaint reports whether a Node still waits for its cloud controller manager.
+func HasCloudTaint(node *corev1.Node) bool {
+	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == CloudTaint })
+}
+
 // MachineLabelsAnnotation equals clusterv1.LabelsFromMachineAnnotation. Its value is empty if no label was copied.
 const MachineLabelsAnnotation = "cluster.x-k8s.io/labels-from-machine"
 

@@ -27,8 +27,11 @@ import (
 const StartupKeyAdvice = "A key that ends in not-ready belongs in the bootstrap configuration or in a NodeGate, " +
 	"because a taint in nodeTaints would return after an agent removes it"
 
+// StartupKeySuffix is the end of the taint key of every gate.
+const StartupKeySuffix = "not-ready"
+
 // IsStartupKey reports whether a key is named like a taint that should stay only until an agent is ready.
-func IsStartupKey(key string) bool { return strings.HasSuffix(key, "not-ready") }
+func IsStartupKey(key string) bool { return strings.HasSuffix(key, StartupKeySuffix) }
 
 // WithoutStartupKeys returns the declared taints that the manager keeps on a Node. The API accepts the others, so that a
 // backup restores.

@@ -182,7 +182,7 @@ func registeredSinceLastMachine(node *corev1.Node, sm *v1alpha1.ScheduledMachine
 // awaitsCloud reports whether a Node is about to get its provider ID. Until then its name proves nothing, because clouds
 // derive names from addresses that they reuse.
 func awaitsCloud(node *corev1.Node) bool {
-	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == taints.CloudTaint })
+	return taints.HasCloudTaint(node)
 }
 
 // isOtherHost reports whether the provider ID of a Node shows that another host has taken the name of the last one.

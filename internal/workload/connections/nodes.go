@@ -19,7 +19,6 @@ package connections
 import (
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"unique"
@@ -28,8 +27,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	toolscache "k8s.io/client-go/tools/cache"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
@@ -137,5 +136,5 @@ func trim(node *corev1.Node) *corev1.Node {
 }
 
 func isStartupTaint(t corev1.Taint) bool {
-	return strings.HasSuffix(t.Key, gate.KeySuffix) && t.Key != corev1.TaintNodeNotReady
+	return taints.IsStartupKey(t.Key) && t.Key != corev1.TaintNodeNotReady
 }
