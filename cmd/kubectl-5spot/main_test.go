@@ -97,7 +97,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"stop pod/a", `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`},
 		{"holidays", "specify one iCalendar file, or - for standard input"},
 		{"holidays " + file, file + ": not an iCalendar file"},
-		{"holidays holidays/testdata/public.ics --name Public", `--name "Public": a lowercase RFC 1123 subdomain must consist of lower case`},
+		{"holidays internal/commands/holidays/testdata/public.ics --name Public", `--name "Public": a lowercase RFC 1123 subdomain must consist of lower case`},
 		{"start x --for 2h", "check --context and --kubeconfig"},
 		{"explain x", "check --context and --kubeconfig"},
 		{"nodes", "check --context and --kubeconfig"},

@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -65,7 +65,7 @@ func newFollower(t *testing.T) *follower {
 	}
 	f.pool.Spec.ClusterName = sm.Spec.ClusterName
 	f.site = newSite(t, sm, f.machine, f.pool)
-	f.reconciler.Inherited = topology.Inherited
+	f.reconciler.Inherited = declared.Inherited
 
 	g.Expect(f.management.Get(t.Context(), client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, f.cluster)).To(Succeed())
 	f.cluster.Spec.Topology.Variables = taintsVariable(`[{"key":"general","effect":"NoExecute"}]`)

@@ -43,7 +43,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/reclaim"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"

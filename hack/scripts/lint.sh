@@ -30,7 +30,7 @@ linter="$PWD/bin/tools/golangci-lint"
 status=0
 # The pattern ./... leaves out the packages in testdata.
 "$linter" run --allow-parallel-runners ./... ./controllers/scheduledmachine/internal/testdata/snapshots \
-  ./controllers/scheduledpool/internal/scaling/testdata/fixtures || status=1
+  ./controllers/scheduledpool/scaling/testdata/fixtures || status=1
 cd test/conformance
 "$linter" run --allow-parallel-runners || status=1
 # The other linters would analyze Cluster API's test framework again, which takes minutes for this one file.

@@ -36,7 +36,7 @@ check_demo() {
 
 # check_calendar passes a calendar from Outlook to the plugin. With GOROOT, the plugin would find Go's own time zones.
 check_calendar() {
-  sed "s/2029/$(($(date +%Y) + 1))/" cmd/kubectl-5spot/holidays/testdata/outlook.ics > bin/outlook.ics
+  sed "s/2029/$(($(date +%Y) + 1))/" cmd/kubectl-5spot/internal/commands/holidays/testdata/outlook.ics > bin/outlook.ics
   env -u GOROOT bin/kubectl-5spot holidays bin/outlook.ics --name outlook | grep 'timezone: "Europe/Berlin"'
 }
 

@@ -44,8 +44,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/chromium"
@@ -53,18 +53,18 @@ import (
 
 // shown returns a preview that uses every feature of the page. It has a DST change on its fourth day, and a taint that
 // conflicts with one on the Node.
-func shown(t *testing.T) *preview.Preview {
+func shown(t *testing.T) *forecast.Preview {
 	sm := environment.ScheduledMachine("my-cluster", "batch-worker", environment.Taints("workload=batch:NoSchedule", "dedicated=ml:NoExecute"),
 		func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = v1alpha1.Schedule{Timezone: "Europe/Berlin", Windows: []v1alpha1.Window{
 				{Days: []string{"mon-fri"}, Start: "09:00", End: "17:30"}, {Days: []string{"sat"}, Start: "22:00", End: "06:00"},
 			}}
 		})
-	p, err := preview.New(sm, time.Now(), "2026-10-22T10:00", 2)
+	p, err := forecast.New(sm, time.Now(), "2026-10-22T10:00", 2)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p.See(explain.Situation{Node: &corev1.Node{
+	p.See(situation.Situation{Node: &corev1.Node{
 		ObjectMeta: metav1.ObjectMeta{Name: "batch-worker"},
 		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{environment.ParseTaint("workload=web:NoSchedule")}},
 	}}, nil)
@@ -111,11 +111,11 @@ func TestPreviewPageInBrowser(t *testing.T) {
 		t.Run("draws the scheduled hours, "+scheme, func(t *testing.T) {
 			g := NewWithT(t)
 			drawn := screenshot(t, tab, scheme, "")
-			legend := map[preview.Hour]color.Color{}
-			for _, hour := range []preview.Hour{preview.On, preview.Off} {
+			legend := map[forecast.Hour]color.Color{}
+			for _, hour := range []forecast.Hour{forecast.On, forecast.Off} {
 				legend[hour] = at(drawn, ask[[][]float64](t, tab, centres("document.querySelectorAll('.key."+string(hour)+"')"))[0])
 			}
-			g.Expect(contrast(legend[preview.On], legend[preview.Off])).To(BeNumerically(">=", 3), "active and inactive hours need enough contrast")
+			g.Expect(contrast(legend[forecast.On], legend[forecast.Off])).To(BeNumerically(">=", 3), "active and inactive hours need enough contrast")
 			for i, day := range p.Days {
 				cells := ask[[][]float64](t, tab, centres(fmt.Sprintf("document.querySelectorAll('.day')[%d].querySelectorAll('.bar span')", i)))
 				g.Expect(cells).To(HaveLen(24))
@@ -185,7 +185,7 @@ func batchWorker(t *testing.T) *v1alpha1.ScheduledMachine {
 
 func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {
 	g := NewWithT(t)
-	p, err := preview.New(batchWorker(t), time.Now(), "2026-10-22T10:00", 1)
+	p, err := forecast.New(batchWorker(t), time.Now(), "2026-10-22T10:00", 1)
 	g.Expect(err).NotTo(HaveOccurred())
 	tab := open(t, p)
 	g.Expect(ask[string](t, tab, "document.body.innerText")).To(MatchRegexp(`(?s)09:00-18:00.*DevMachine.*5m after.*workload=batch.*holdUntilTainted`))

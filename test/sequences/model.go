@@ -35,7 +35,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
+	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
@@ -104,10 +105,10 @@ func (m *model) restartManager() {
 	m.scalerDue = true
 	m.reported = 0
 	c := managerClient{m.store, &m.setup.unreadable}
-	m.scaler = &scheduledpool.ScalingReconciler{
+	m.scaler = &scaling.Reconciler{
 		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime, Nodes: m,
 	}
-	m.reporter = &scheduledpool.StatusReconciler{
+	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
 	}

@@ -31,7 +31,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -214,7 +214,7 @@ func (m *model) checkCopy(ctx context.Context) error {
 	separate.put(&clusterv1.Cluster{ObjectMeta: m.user.named(modelName)})
 	separate.put(md)
 	for _, now := range []time.Time{m.setup.Now, m.setup.Now.Add(time.Hour)} {
-		r := &scheduledpool.ScalingReconciler{Client: separate, Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: SettlingTime}
+		r := &scaling.Reconciler{Client: separate, Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: SettlingTime}
 		if _, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(md)}); err != nil {
 			return err
 		}

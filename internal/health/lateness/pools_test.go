@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -54,7 +54,7 @@ func TestSecondsObservesEachTransitionOfAPoolOnce(t *testing.T) {
 	}
 	monday := time.Date(2026, 12, 7, 0, 0, 0, 0, time.UTC)
 	clock := clocktesting.NewFakePassiveClock(monday)
-	r := &scheduledpool.ScalingReconciler{
+	r := &scaling.Reconciler{
 		Client:   fake.NewClientBuilder().WithScheme(scheme).WithObjects(cluster, md).WithStatusSubresource(md).Build(),
 		Recorder: &record.FakeRecorder{}, Clock: clock,
 	}

@@ -53,13 +53,13 @@ var copies = []struct {
 		"machineDrainRulesFilter":      "45be22e9ff8e",
 		"machineDrainRuleAppliesToPod": "3685f91f2484",
 	}},
-	{"internal/kube/capi/version_skew.go and controllers/scheduledpool/internal/scaling/risks/version_risks.go", "machineset/machineset_preflight.go", map[string]string{
+	{"internal/kube/capi/version_skew.go and controllers/scheduledpool/scaling/risks/version_risks.go", "machineset/machineset_preflight.go", map[string]string{
 		"runPreflightChecks":                "6d5d992cee93",
 		"kubernetesVersionPreflightCheck":   "88a67715d055",
 		"kubeadmVersionPreflightCheck":      "a8ea3da1ddde",
 		"controlPlaneVersionPreflightCheck": "65c22bbfaa56",
 	}},
-	{"controllers/scheduledpool/internal/scaling/decide/ranking.go", "machineset/machineset_deletion_order.go", map[string]string{
+	{"controllers/scheduledpool/scaling/decide/ranking.go", "machineset/machineset_deletion_order.go", map[string]string{
 		"oldestDeletionOrder": "b3a08c82cc1c",
 		"newestDeletionOrder": "d4a707c23bb4",
 		"randomDeletionOrder": "ee31b3c99998",

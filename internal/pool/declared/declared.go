@@ -162,3 +162,10 @@ func Variable(cluster *clusterv1.Cluster, ref variables.Pool) (list []v1alpha1.N
 var PoolChanged = predicate.Or(predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 	return e.ObjectOld.GetAnnotations()[pool.TaintsAnnotation] != e.ObjectNew.GetAnnotations()[pool.TaintsAnnotation]
 }})
+
+// Inherited returns the taints that a Cluster declares for all its Nodes, including the Nodes of
+// ScheduledMachines that do not get the taints of a pool, and any validation errors.
+func Inherited(cluster *clusterv1.Cluster) ([]v1alpha1.NodeTaint, field.ErrorList) {
+	list, _, invalid := Variable(cluster, variables.Pool{})
+	return list, invalid
+}

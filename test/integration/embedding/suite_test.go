@@ -41,7 +41,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v010"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v011"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v012"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/integration/embedding/testdata/v013"
@@ -74,7 +73,7 @@ var (
 // programs holds the embedding programs by name. Each runs in a copy of the test process, because feature gates and
 // metrics are global.
 var programs = map[string]func(context.Context, *rest.Config) error{
-	"v0.1.0": v010.Run, "v0.1.0-single": v010.RunSingleReconcilers, "v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
+	"v0.1.1": v011.Run, "v0.1.2": v012.Run, "v0.1.3": v013.Run,
 	"v0.1.4": v014.Run, "v0.1.5": v014.Run, // v0.1.5 added nothing to controllers.Options.
 	"v0.1.5-single": v015.RunNodeGates, "v0.1.6": v016.Run,
 	// These added nothing to the API of the controllers.

@@ -108,7 +108,7 @@ var _ = It("The calendar recipes work as documented, with the documented Role fo
 		text = template.ReplaceAll(text, []byte("${1}Spec: {apiVersion: $2/v1beta2, kind: Host$3, spec: {}}"))
 		Expect(os.WriteFile(filepath.Join(folder, "examples", filepath.Base(example)), text, 0o600)).To(Succeed())
 	}
-	Expect(os.CopyFS(folder, os.DirFS("../../../cmd/kubectl-5spot/holidays/testdata"))).To(Succeed())
+	Expect(os.CopyFS(folder, os.DirFS("../../../cmd/kubectl-5spot/internal/commands/holidays/testdata"))).To(Succeed())
 	DeferCleanup(func() { mustKubectl("delete", "scheduledmachines,sharedschedules", "--all") })
 	for _, command := range slices.Concat(page.Commands, otherCalendars) {
 		who, output := management, command.Pattern()

@@ -25,12 +25,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/exp/topology"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 )
 
@@ -45,7 +44,7 @@ func ReadCluster(ctx context.Context, management live.Reader, sm *v1alpha1.Sched
 }
 
 // Add adds the taints that the Node of a ScheduledMachine gets from its pool, or else from its Cluster.
-func Add(ctx context.Context, management live.Reader, s *explain.Situation) error {
+func Add(ctx context.Context, management live.Reader, s *situation.Situation) error {
 	if s.ScheduledMachine == nil || s.Node == nil {
 		return nil
 	}
@@ -53,11 +52,11 @@ func Add(ctx context.Context, management live.Reader, s *explain.Situation) erro
 	cluster, err := ReadCluster(ctx, management, s.ScheduledMachine)
 	name := templates.RecordedOn(s.Machine).Pool
 	if name != "" {
-		md, _ := followed.ReadPool(ctx, management, s.ScheduledMachine, name) // The status serves a user who may not read the pool.
-		s.Pool = followed.Taints(name, md, cluster, s.ScheduledMachine.Status.AppliedNodeTaints)
+		md, _ := live.ReadFollowedPool(ctx, management, s.ScheduledMachine, name) // The status serves a user who may not read the pool.
+		s.Pool = live.FollowedTaints(name, md, cluster, s.ScheduledMachine.Status.AppliedNodeTaints)
 	} else if cluster != nil {
-		inherited, _ := topology.Inherited(cluster) // NodeTainted reports an invalid variable.
-		s.Pool = &explain.Pool{Taints: inherited}
+		inherited, _ := declared.Inherited(cluster) // NodeTainted reports an invalid variable.
+		s.Pool = &situation.Pool{Taints: inherited}
 	}
 	return err
 }

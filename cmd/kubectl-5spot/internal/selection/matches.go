@@ -23,13 +23,13 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/labels/format"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
 // ContainsNode reports whether the reference is to the Node's Cluster, its pool or one of its ScheduledPools.
-func (ref Ref) ContainsNode(node explain.Situation) bool {
+func (ref Ref) ContainsNode(node situation.Situation) bool {
 	switch ref.Kind {
 	case kinds.ScheduledPool:
 		return node.Pool != nil && slices.Contains(node.Pool.ScheduledBy, ref.Name)
@@ -44,7 +44,7 @@ func (ref Ref) ContainsNode(node explain.Situation) bool {
 }
 
 // MatchesNode reports whether the selection includes a Node, or an object to which the Node belongs.
-func (s Selection) MatchesNode(node explain.Situation) bool {
+func (s Selection) MatchesNode(node situation.Situation) bool {
 	if slices.ContainsFunc(s.Refs, func(ref Ref) bool { return ref.ContainsNode(node) }) {
 		return true
 	}
@@ -54,7 +54,7 @@ func (s Selection) MatchesNode(node explain.Situation) bool {
 }
 
 // nodeLabels merges the labels of a ScheduledMachine, its Machine and its Node. Later objects take precedence.
-func nodeLabels(s explain.Situation) labels.Set {
+func nodeLabels(s situation.Situation) labels.Set {
 	merged := labels.Set(s.Machine.Labels)
 	if s.ScheduledMachine != nil {
 		merged = labels.Merge(s.ScheduledMachine.Labels, merged)

@@ -27,7 +27,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/printers"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/convert"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
@@ -92,7 +91,7 @@ func convertFiles(cmd *cobra.Command, files []string) ([]*unstructured.Unstructu
 		objects[i] = info.Object.(*unstructured.Unstructured)
 	}
 
-	warnings, err := convert.Objects(objects, validateConverted)
+	warnings, err := Objects(objects, validateConverted)
 	for _, warning := range warnings {
 		cmd.PrintErrln("Warning:", printable.Text(warning))
 	}

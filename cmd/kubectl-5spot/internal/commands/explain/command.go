@@ -34,13 +34,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/followed"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
@@ -120,13 +119,13 @@ type explanation struct {
 	causes   []string
 }
 
-// explanationSection is an [explain.Answer] with the field names of the JSON output.
+// explanationSection is an [situation.Answer] with the field names of the JSON output.
 type explanationSection struct {
 	Summary string   `json:"summary"`
 	Reasons []string `json:"reasons,omitempty"`
 }
 
-func newExplanation(ref selection.Ref, answers []explain.Answer) explanation {
+func newExplanation(ref selection.Ref, answers []situation.Answer) explanation {
 	e := explanation{Kind: ref.Kind.Kind, Namespace: ref.Namespace, Name: ref.Name, judgedBy: ref}
 	for _, a := range answers {
 		e.Sections = append(e.Sections, explanationSection{Summary: a.Says, Reasons: a.Because})
@@ -155,7 +154,7 @@ func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 
 // explainObject explains the objects that match ref. One name can match several Nodes, each in a different Cluster.
 func (r *explainRun) explainObject(ctx context.Context, management live.Reader, ref selection.Ref) ([]explanation, error) {
-	var answers []explain.Answer
+	var answers []situation.Answer
 	var err error
 	switch ref.Kind {
 	case kinds.SharedSchedule:
@@ -169,10 +168,10 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 	case kinds.NodeGate:
 		var o client.Object
 		if o, err = management.Snapshot(false).Get(ctx, ref.Kind, ref.Key()); err == nil { // The user may only be allowed to list gates.
-			answers = []explain.Answer{explain.NodeGate(o.(*v1alpha1.NodeGate))}
+			answers = []situation.Answer{situation.NodeGate(o.(*v1alpha1.NodeGate))}
 		}
 	case kinds.AetherInstallation: // Its verdict describes any problem.
-		answers = []explain.Answer{{Says: fmt.Sprintf("AetherInstallation %s manages Aether in the Cluster.", ref.Name)}}
+		answers = []situation.Answer{{Says: fmt.Sprintf("AetherInstallation %s manages Aether in the Cluster.", ref.Name)}}
 	default:
 		return explainMachines(ctx, management, ref)
 	}
@@ -192,9 +191,9 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 	var all []explanation
 	for _, s := range situations {
 		inheritErr := clustertaints.Add(ctx, management, &s)
-		answers := append(explain.Answers(s, err), management.ExplainOutages(ctx, ref.Namespace, s.ClusterName())...)
+		answers := append(situation.Answers(s, err), management.ExplainOutages(ctx, ref.Namespace, s.ClusterName())...)
 		if inheritErr != nil {
-			answers = append(answers, explain.Answer{Says: fmt.Sprintf("More taints may be declared, because %v.", inheritErr)})
+			answers = append(answers, situation.Answer{Says: fmt.Sprintf("More taints may be declared, because %v.", inheritErr)})
 		}
 		if s.NodeName() != "" {
 			gates, err := management.ExplainGates(ctx, client.ObjectKey{Namespace: s.Machine.Namespace, Name: s.Machine.Spec.ClusterName}, s.NodeName())
@@ -219,20 +218,20 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 
 // explainLabelsAndTaints names the labels and taints of the pool in templatesFrom that a new Node lacks. This is only advice,
 // so it is left out for a user who may not read the pool.
-func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) (answers []explain.Answer) {
+func explainLabelsAndTaints(ctx context.Context, management live.Reader, sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) (answers []situation.Answer) {
 	if sm.Spec.TemplatesFrom == nil {
 		return nil
 	}
 
-	md, _ := followed.ReadPool(ctx, management, sm, sm.Spec.TemplatesFrom.MachineDeployment)
+	md, _ := live.ReadFollowedPool(ctx, management, sm, sm.Spec.TemplatesFrom.MachineDeployment)
 	if md == nil {
 		return nil
 	}
 
 	cluster, _ := clustertaints.ReadCluster(ctx, management, sm)
-	_, warnings := followed.Compare(sm, md, cluster, machine)
+	_, warnings := live.CompareWithFollowed(sm, md, cluster, machine)
 	for _, warning := range warnings {
-		answers = append(answers, explain.Answer{Says: warning})
+		answers = append(answers, situation.Answer{Says: warning})
 	}
 	return answers
 }
@@ -253,18 +252,18 @@ func explainUnmanagedNode(ctx context.Context, management live.Reader, ref selec
 // findSituations reads the ScheduledMachine with the given name. If there is none, it reads the Machines that have
 // this name or whose Node has it. If the user may read the ScheduledMachine but not its Machine, it returns both the
 // ScheduledMachine and the error.
-func findSituations(ctx context.Context, management live.Reader, ref selection.Ref) ([]explain.Situation, error) {
+func findSituations(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Situation, error) {
 	key, namespace := ref.Key(), ref.Namespace
 	if ref.MatchesKind(kinds.ScheduledMachine) {
 		reader := management
-		s, err := waitForFirstStatus(ctx, func() (explain.Situation, error) {
+		s, err := waitForFirstStatus(ctx, func() (situation.Situation, error) {
 			s, err := reader.Situation(ctx, key)
 			reader = reader.Direct() // A snapshot would never show the new status.
 			return s, err
 		})
 		switch {
 		case s.ScheduledMachine != nil && (err == nil || apierrors.IsForbidden(err)):
-			return []explain.Situation{s}, err
+			return []situation.Situation{s}, err
 		case apierrors.IsForbidden(err): // A misspelled name is more likely to be the problem than the Machine.
 			_, notFound := management.Get(ctx, kinds.ScheduledMachine, key)
 			return nil, cmp.Or(notFound, err)
@@ -277,7 +276,7 @@ func findSituations(ctx context.Context, management live.Reader, ref selection.R
 	}
 
 	found, err := management.Named(ctx, key)
-	found = slices.DeleteFunc(found, func(s explain.Situation) bool {
+	found = slices.DeleteFunc(found, func(s situation.Situation) bool {
 		matches := (ref.MatchesKind(kinds.Machine) && s.Machine.Name == key.Name) || (ref.MatchesKind(kinds.Node) && s.NodeName() == key.Name)
 		return !matches
 	})
@@ -302,7 +301,7 @@ const firstStatusTimeout = 5 * time.Second
 
 // waitForFirstStatus repeats read while the ScheduledMachine was just created and has no status yet. Otherwise,
 // running explain right after kubectl apply would wrongly suggest that the manager is down.
-func waitForFirstStatus(ctx context.Context, read func() (explain.Situation, error)) (s explain.Situation, err error) {
+func waitForFirstStatus(ctx context.Context, read func() (situation.Situation, error)) (s situation.Situation, err error) {
 	// A timeout is not an error: the result of the last read is returned.
 	_ = wait.PollUntilContextTimeout(ctx, firstStatusTimeout/20, firstStatusTimeout, true, func(context.Context) (bool, error) {
 		s, err = read()

@@ -27,8 +27,8 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
@@ -46,13 +46,13 @@ func TestExplainWaitsForFirstStatus(t *testing.T) {
 	} {
 		t.Run(row.what, func(t *testing.T) {
 			g, looks := NewWithT(t), 0
-			s, err := waitForFirstStatus(t.Context(), func() (explain.Situation, error) {
+			s, err := waitForFirstStatus(t.Context(), func() (situation.Situation, error) {
 				looks++
 				sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(time.Now().Add(-row.age))}}
 				if looks == 3 {
 					sm.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ScheduleActiveCondition}}
 				}
-				return explain.Situation{ScheduledMachine: sm}, nil
+				return situation.Situation{ScheduledMachine: sm}, nil
 			})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(looks).To(Equal(row.looks))

@@ -28,19 +28,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
 // explainScheduledPool describes a ScheduledPool and its pools. Unless cluster is empty, it omits the other Clusters.
-func explainScheduledPool(ctx context.Context, management live.Reader, ref selection.Ref, cluster string) ([]explain.Answer, error) {
+func explainScheduledPool(ctx context.Context, management live.Reader, ref selection.Ref, cluster string) ([]situation.Answer, error) {
 	o, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil {
 		return nil, err
@@ -71,7 +71,7 @@ func limitToCluster(spec *v1alpha1.ScheduledPoolSpec, cluster string) {
 }
 
 // explainPool describes a MachineDeployment or MachinePool, and then each of its ScheduledPools.
-func explainPool(ctx context.Context, management live.Reader, ref selection.Ref) ([]explain.Answer, error) {
+func explainPool(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Answer, error) {
 	o, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil {
 		return nil, err
@@ -96,7 +96,7 @@ func explainPool(ctx context.Context, management live.Reader, ref selection.Ref)
 }
 
 // explainSharedSchedule describes the state of a SharedSchedule and lists the objects that use it.
-func explainSharedSchedule(ctx context.Context, management live.Reader, ref selection.Ref) ([]explain.Answer, error) {
+func explainSharedSchedule(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Answer, error) {
 	objects, readErr := management.SharedInputs(ctx, ref.Key(), schedule.Shared{})
 	if objects.SharedSchedule == nil || cli.IsUnreachable(readErr) {
 		return nil, readErr
@@ -105,19 +105,19 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref sele
 	plan, errs := objects.Plan()
 	name, state := ref.Describe(ref.Namespace), plan.At(time.Now())
 	summary := map[schedule.Wants]string{schedule.On: " is active.", schedule.Off: " is inactive."}[state.Wants]
-	current := explain.Answer{Says: name + cmp.Or(summary, " is not in effect."), Because: []string{state.Message}}
+	current := situation.Answer{Says: name + cmp.Or(summary, " is not in effect."), Because: []string{state.Message}}
 	for _, err := range errs {
 		current.Because = append(current.Because, err.Error())
 	}
 
 	if readErr != nil {
-		current = explain.Answer{Says: name + " could not be evaluated.", Because: []string{
+		current = situation.Answer{Says: name + " could not be evaluated.", Because: []string{
 			readErr.Error(), "The controller reports: " + cmp.Or(conditions.GetMessage(objects.SharedSchedule, v1alpha1.ReadyCondition), "no status yet"),
 		}}
 	}
 
 	members, importers, err := scheduled.FindUsers(ctx, management, ref.Key())
-	users := explain.Answer{Says: "These objects use it:"}
+	users := situation.Answer{Says: "These objects use it:"}
 	for _, member := range members {
 		users.Because = append(users.Because, member.Describe(ref.Namespace)+" follows the schedule.")
 	}
@@ -132,12 +132,12 @@ func explainSharedSchedule(ctx context.Context, management live.Reader, ref sele
 	if err != nil {
 		users.Because = append(users.Because, fmt.Sprintf("Other objects may use it: %v.", err))
 	}
-	return append([]explain.Answer{current, users}, exceptionWarnings(plan)...), nil
+	return append([]situation.Answer{current, users}, exceptionWarnings(plan)...), nil
 }
 
 // explainNoticeAndExceptions returns the last sections for a ScheduledMachine or ScheduledPool. It returns none if the
 // user cannot read all parts of the schedule, because the rest of the explanation does not depend on them.
-func explainNoticeAndExceptions(ctx context.Context, management live.Reader, ref selection.Ref) []explain.Answer {
+func explainNoticeAndExceptions(ctx context.Context, management live.Reader, ref selection.Ref) []situation.Answer {
 	target, err := scheduled.ReadTarget(ctx, management, ref)
 	if err != nil {
 		return nil
@@ -148,38 +148,38 @@ func explainNoticeAndExceptions(ctx context.Context, management live.Reader, ref
 
 // explainBookingsOf lists the Bookings of a ScheduledMachine, a ScheduledPool or a pool, in the time zone of a
 // schedule. The section is omitted if they cannot be read, because the conditions name a Booking that is in effect.
-func explainBookingsOf(ctx context.Context, management live.Reader, o, withSchedule client.Object) []explain.Answer {
+func explainBookingsOf(ctx context.Context, management live.Reader, o, withSchedule client.Object) []situation.Answer {
 	all, err := management.BookingsOf(ctx, o, time.Now())
 	if err != nil || len(all) == 0 {
 		return nil
 	}
-	return []explain.Answer{{Says: "These Bookings add hours:", Because: bookings.Describe(all, management.ZoneOf(ctx, withSchedule))}}
+	return []situation.Answer{{Says: "These Bookings add hours:", Because: bookings.Describe(all, management.ZoneOf(ctx, withSchedule))}}
 }
 
-func explainBooking(ctx context.Context, management live.Reader, ref selection.Ref, zone *time.Location) ([]explain.Answer, error) {
+func explainBooking(ctx context.Context, management live.Reader, ref selection.Ref, zone *time.Location) ([]situation.Answer, error) {
 	b, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil {
 		return nil, err
 	}
-	return explain.InZone(zone.String(), explain.Booking(b.(*v1alpha1.Booking))), nil
+	return situation.InZone(zone.String(), situation.Booking(b.(*v1alpha1.Booking))), nil
 }
 
-func explainNotice(target scheduled.Target, plan *schedule.Plan) []explain.Answer {
+func explainNotice(target scheduled.Target, plan *schedule.Plan) []situation.Answer {
 	if len(target.Notices) == 0 {
 		return nil
 	}
-	a := explain.Answer{Says: "The schedule has a shutdown notice.", Because: explain.Notices(target.Notices)}
+	a := situation.Answer{Says: "The schedule has a shutdown notice.", Because: situation.Notices(target.Notices)}
 	if warning := shutdown.ParseNotices(target.Notices).WholeWindowWarning(target.Shutdown, plan, time.Now()); warning != "" {
 		a.Because = append(a.Because, warning+".")
 	}
-	return []explain.Answer{a}
+	return []situation.Answer{a}
 }
 
 // exceptionWarnings returns a section about likely mistakes in the exceptions, if there are any.
-func exceptionWarnings(plan *schedule.Plan) []explain.Answer {
+func exceptionWarnings(plan *schedule.Plan) []situation.Answer {
 	warnings := plan.ExceptionWarnings(time.Now())
 	if len(warnings) == 0 {
 		return nil
 	}
-	return []explain.Answer{{Says: "The exceptions of the schedule may not work as intended.", Because: warnings}}
+	return []situation.Answer{{Says: "The exceptions of the schedule may not work as intended.", Because: warnings}}
 }

@@ -29,10 +29,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/sentences"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	poolreport "github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -160,7 +160,7 @@ func (e explanation) sectionsForPeople() []explanationSection {
 		if !hasNodeSection {
 			section = section.without(known)
 		}
-		if len(section.Reasons) > 0 || sentences.Without(section.Summary, known) != "" {
+		if len(section.Reasons) > 0 || situation.WithoutSentences(section.Summary, known) != "" {
 			sections = append(sections, section)
 		}
 	}
@@ -170,9 +170,9 @@ func (e explanation) sectionsForPeople() []explanationSection {
 // distinctCauses returns the causes as complete sentences, each of them once.
 func (e explanation) distinctCauses() (causes []string) {
 	for _, cause := range e.causes {
-		cause = sentences.Without(cause, strings.Join(causes, "\n"))
+		cause = situation.WithoutSentences(cause, strings.Join(causes, "\n"))
 		if cause != "" {
-			causes = append(causes, sentences.Complete(cause))
+			causes = append(causes, situation.CompleteSentences(cause))
 		}
 	}
 	return causes
@@ -182,7 +182,7 @@ func (e explanation) distinctCauses() (causes []string) {
 func (s explanationSection) without(known string) explanationSection {
 	var remains, others []string
 	for _, reason := range s.Reasons {
-		rest := sentences.Without(reason, known)
+		rest := situation.WithoutSentences(reason, known)
 		switch rest {
 		case "":
 		case reason:

@@ -29,7 +29,6 @@ import (
 	apivalidation "k8s.io/apimachinery/pkg/api/validation"
 	"sigs.k8s.io/yaml"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/holidays"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
@@ -37,7 +36,7 @@ import (
 
 // holidaysOptions holds the flags of the holidays command.
 type holidaysOptions struct {
-	holidays.Options
+	Options
 	name   string
 	strict bool
 	output *cli.OutputFlag
@@ -106,7 +105,7 @@ func (o holidaysOptions) run(cmd *cobra.Command, file, namespace string) error {
 	}
 
 	o.Command = commandLine(cmd, file)
-	found, err := holidays.Import(data, time.Now(), o.Options)
+	found, err := Import(data, time.Now(), o.Options)
 	if err != nil {
 		return fmt.Errorf("%s: %w", manifest.InputName(file), err)
 	}

@@ -32,7 +32,7 @@ var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewCom
 
 func TestHolidaysUsesNameAndNamespaceFlags(t *testing.T) {
 	g := NewWithT(t)
-	out, err := plugin.ExecuteOffline(t, "holidays", "../../../holidays/testdata/public.ics", "--years", "1", "--name", "2027", "-n", "platform")
+	out, err := plugin.ExecuteOffline(t, "holidays", "testdata/public.ics", "--years", "1", "--name", "2027", "-n", "platform")
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(out).To(And(
 		ContainSubstring("\nkind: SharedSchedule\nmetadata:\n  name: \"2027\"\n  namespace: platform\nspec:\n"),
@@ -48,7 +48,7 @@ func TestHolidaysStrictFailsIfAnEventIsSkipped(t *testing.T) {
 }
 
 func TestHolidaysRepeatsItsFlagsInTheCommandThatItSuggests(t *testing.T) {
-	const file = "../../../holidays/testdata/observances.ics"
+	const file = "testdata/observances.ics"
 	calendar, err := os.ReadFile(file)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
 	yearly := strings.ReplaceAll(string(calendar), "BEGIN:VEVENT", "BEGIN:VEVENT\nRRULE:FREQ=YEARLY")

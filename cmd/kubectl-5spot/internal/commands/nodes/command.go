@@ -32,13 +32,13 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -85,10 +85,10 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		}
 		if s.Cluster != "" {
 			scope = " in Cluster " + s.Cluster + scope
-			found = slices.DeleteFunc(found, func(node explain.Situation) bool { return node.Machine.Spec.ClusterName != s.Cluster })
+			found = slices.DeleteFunc(found, func(node situation.Situation) bool { return node.Machine.Spec.ClusterName != s.Cluster })
 		}
 		s.Refs = fallBackToScheduledPools(s.Refs, found)
-		found = slices.DeleteFunc(found, func(node explain.Situation) bool { return !s.MatchesNode(node) })
+		found = slices.DeleteFunc(found, func(node situation.Situation) bool { return !s.MatchesNode(node) })
 		for i := range found {
 			if err := clustertaints.Add(cmd.Context(), management, &found[i]); err != nil {
 				return err
@@ -132,7 +132,7 @@ func noNodeFound(ctx context.Context, management live.Reader, ref selection.Ref,
 }
 
 // fallBackToScheduledPools makes each name without a type refer to a ScheduledPool if only that has Nodes.
-func fallBackToScheduledPools(refs []selection.Ref, nodes []explain.Situation) []selection.Ref {
+func fallBackToScheduledPools(refs []selection.Ref, nodes []situation.Situation) []selection.Ref {
 	refs = slices.Clone(refs)
 	for i, ref := range refs {
 		asPool := selection.Ref{Kind: kinds.ScheduledPool, Name: ref.Name}
@@ -164,7 +164,7 @@ type taintReport struct {
 	Conflict bool `json:"conflict,omitempty"`
 }
 
-func nodeReports(found []explain.Situation) []nodeReport {
+func nodeReports(found []situation.Situation) []nodeReport {
 	var reports []nodeReport
 	for _, s := range found {
 		report := nodeReport{Namespace: s.Machine.Namespace, Name: s.Machine.Name, Cluster: s.Machine.Spec.ClusterName, Node: s.NodeName()}
@@ -183,12 +183,12 @@ func nodeReports(found []explain.Situation) []nodeReport {
 	return reports
 }
 
-func taintReports(s explain.Situation) []taintReport {
+func taintReports(s situation.Situation) []taintReport {
 	var reports []taintReport
 	declared := s.Declared().Taints
 	conflicts := taints.For(s.Node, declared).Conflicts
 	if templates.RecordedOn(s.Machine).Pool == "" { // A ScheduledMachine may override the taints of its pool.
-		_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, explain.Pool{}).Taints)
+		_, clashes := taints.Merge(declared, ptr.Deref(s.Pool, situation.Pool{}).Taints)
 		conflicts = append(conflicts, clashes...)
 	}
 
@@ -300,7 +300,7 @@ func taintCells(reports []taintReport, wide bool) []string {
 }
 
 // nodeReadErrors joins the errors from reading Nodes, without repeating an error for the same Cluster.
-func nodeReadErrors(found []explain.Situation) error {
+func nodeReadErrors(found []situation.Situation) error {
 	var texts []string
 	for _, s := range found {
 		if s.NodeProblem != nil {

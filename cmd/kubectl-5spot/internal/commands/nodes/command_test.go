@@ -30,10 +30,10 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
@@ -41,8 +41,8 @@ import (
 var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewCommand) })
 
 // inPool returns the situation of a pool Machine in the Cluster prod.
-func inPool(namespace string) explain.Situation {
-	return explain.Situation{Pool: &explain.Pool{}, Machine: &clusterv1.Machine{
+func inPool(namespace string) situation.Situation {
+	return situation.Situation{Pool: &situation.Pool{}, Machine: &clusterv1.Machine{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "a"}, Spec: clusterv1.MachineSpec{ClusterName: "prod"},
 	}}
 }
@@ -54,7 +54,7 @@ func TestPrintNodeTableAlignsColumns(t *testing.T) {
 		{Key: "a-team-with-a-long-name", Effect: corev1.TaintEffectNoSchedule}, {Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule},
 	}}}
 	var out bytes.Buffer
-	g.Expect(printNodeTable(&out, nodeReports([]explain.Situation{gone, there}), tableOptions{namespaces: true, wide: true})).To(Succeed())
+	g.Expect(printNodeTable(&out, nodeReports([]situation.Situation{gone, there}), tableOptions{namespaces: true, wide: true})).To(Succeed())
 	lines := strings.Split(out.String(), "\n")
 	g.Expect(regexp.MustCompile(` {2,}`).Split(lines[0], -1)).To(HaveExactElements(
 		"NAMESPACE", "NAME", "CLUSTER", "POOL", "NODE", "READY", "5-SPOT", "ADMIN", "CLUSTER API", "AETHER", "SYSTEM"))
@@ -109,7 +109,7 @@ team   night   ci    -     night   true   -     -     -     -     -
 
 func TestNodeReadErrorsNamesEachCluster(t *testing.T) {
 	g := NewWithT(t)
-	found := []explain.Situation{inPool("team-a"), inPool("team-a"), inPool("team-b")}
+	found := []situation.Situation{inPool("team-a"), inPool("team-a"), inPool("team-b")}
 	for i := range found {
 		found[i].NodeProblem = errors.New("why")
 	}
@@ -128,11 +128,11 @@ func TestNodesAreSelectedByTheirClusterPoolOrScheduledPool(t *testing.T) {
 	g := NewWithT(t)
 	machine := &clusterv1.Machine{Spec: clusterv1.MachineSpec{ClusterName: "ci"}}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "workers"}
-	node := explain.Situation{Machine: machine, Pool: &explain.Pool{ScheduledBy: []string{"office"}}}
+	node := situation.Situation{Machine: machine, Pool: &situation.Pool{ScheduledBy: []string{"office"}}}
 	for arg, want := range map[string]bool{"cluster/ci": true, "md/workers": true, "office": true, "cluster/dev": false, "mp/workers": false, "sm/office": false} {
 		refs, err := selection.ParseRefs([]string{arg}, kinds.All...)
 		g.Expect(err).NotTo(HaveOccurred())
-		s := selection.Selection{Refs: fallBackToScheduledPools(refs, []explain.Situation{node})}
+		s := selection.Selection{Refs: fallBackToScheduledPools(refs, []situation.Situation{node})}
 		g.Expect(s.MatchesNode(node)).To(Equal(want), arg)
 	}
 }

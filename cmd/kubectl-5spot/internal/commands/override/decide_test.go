@@ -29,10 +29,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -315,7 +315,7 @@ func TestStopNamesEachPausedPool(t *testing.T) {
 	for _, name := range []string{"paused", "running"} {
 		cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: clusterv1.ClusterSpec{Paused: new(name == "paused")}}
 		md := &clusterv1.MachineDeployment{ObjectMeta: cluster.ObjectMeta}
-		target.pools = append(target.pools, preview.NewPoolChange(pool.Of(md), cluster, sizing.Decision{}))
+		target.pools = append(target.pools, forecast.NewPoolChange(pool.Of(md), cluster, sizing.Decision{}))
 	}
 	NewWithT(t).Expect(decided((&overrideOptions{state: v1alpha1.OverrideStopped, duration: time.Hour}).decide, target, monday(12, 0))).To(
 		MatchRegexp(`\nMachineDeployment running .*\nWarning: MachineDeployment paused .*: Cluster paused is paused$`))

@@ -25,10 +25,10 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -188,7 +188,7 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 	case sm.Spec.KillSwitch:
 		return []string{"The Machine is deleted without a grace period."}
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
-		return []string{explain.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
+		return []string{situation.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}
 
 	deadline := plan.When(now.Add(shutdown.ForMachine(sm.Spec).GracePeriod))
@@ -201,9 +201,9 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 // poolEffect describes the size in the spec, for pools that could not be read.
 func poolEffect(sp *v1alpha1.ScheduledPool, on bool) []string {
 	if on {
-		return []string{"The scheduled size of each pool is " + preview.FormatSize(sp.Spec.Inside) + "."}
+		return []string{"The scheduled size of each pool is " + forecast.FormatSize(sp.Spec.Inside) + "."}
 	}
-	effect := "The scheduled size of each pool is " + preview.FormatSize(&sp.Spec.Outside) + sizing.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
+	effect := "The scheduled size of each pool is " + forecast.FormatSize(&sp.Spec.Outside) + sizing.CeilingSuffix(sp.Spec.Inside, sp.Spec.Outside) + "."
 	if shutdown.ForPool(sp.Spec).GracePeriod > 0 {
 		effect += fmt.Sprintf(" Surplus Machines have a grace period of %s.", sp.Spec.GracefulShutdownTimeout)
 	}

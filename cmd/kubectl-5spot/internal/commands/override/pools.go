@@ -26,8 +26,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
@@ -64,7 +64,7 @@ func (t overrideTarget) goalFor(state schedule.State) goal {
 		g.replicaLimit = sizing.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}
 
-	getsMachines := func(c preview.PoolChange) bool { return c.EmptyWake == "" }
+	getsMachines := func(c forecast.PoolChange) bool { return c.EmptyWake == "" }
 	if g.on && g.overridden && len(t.pools) > 0 && !slices.ContainsFunc(t.pools, getsMachines) {
 		g.unreachable = t.pools[0].EmptyWake
 	}
@@ -111,7 +111,7 @@ func (t overrideTarget) poolWarnings(plan *schedule.Plan, now time.Time) []strin
 			continue
 		}
 		causes := strings.Join(t.describeKeepers(c, plan.Zone(), now), " and ")
-		warning := fmt.Sprintf("%s %s keeps %s because of %s", c.Kind, c.Name, preview.FormatSize(&c.Resulting), causes)
+		warning := fmt.Sprintf("%s %s keeps %s because of %s", c.Kind, c.Name, forecast.FormatSize(&c.Resulting), causes)
 		if t.isBeingStopped {
 			end := "--for 1h"
 			if !state.Until.IsZero() {
@@ -125,7 +125,7 @@ func (t overrideTarget) poolWarnings(plan *schedule.Plan, now time.Time) []strin
 }
 
 // describeKeepers names the running Bookings and the other ScheduledPools that keep a pool up.
-func (t overrideTarget) describeKeepers(c preview.PoolChange, zone *time.Location, now time.Time) (causes []string) {
+func (t overrideTarget) describeKeepers(c forecast.PoolChange, zone *time.Location, now time.Time) (causes []string) {
 	for _, b := range t.booked {
 		if b.Spec.ClusterName == c.Cluster && bookings.IsRunning(b, now) {
 			causes = append(causes, schedule.DescribeBooking(b)+" until "+timezone.Format(b.Spec.Until.In(zone)))

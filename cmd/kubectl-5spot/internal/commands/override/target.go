@@ -26,11 +26,11 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -43,7 +43,7 @@ type overrideTarget struct {
 	// isBeingStopped is true for the stop command, which alone may suggest stopping more, and applies to a target that is switched off.
 	isBeingStopped bool
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
-	pools    []preview.PoolChange
+	pools    []forecast.PoolChange
 	poolsErr error
 	// booked holds the Bookings that an override would affect, after [overrideTarget.readBookings]. If bookedErr is
 	// set, it may be incomplete.

@@ -20,9 +20,9 @@ import (
 	"fmt"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
 )
 
 // checkUntil reads the time zones of the selected schedules, and returns an error unless --until means the same for all

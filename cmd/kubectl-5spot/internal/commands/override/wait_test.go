@@ -27,9 +27,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -56,8 +56,8 @@ func TestGoalLeavesOutPausedPools(t *testing.T) {
 				state.Wants, active = schedule.On, metav1.ConditionTrue
 			}
 			paused := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
-			target := overrideTarget{pools: []preview.PoolChange{
-				preview.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, sizing.Decision{Goal: sizing.Goal{Wanted: sizing.Exactly(row.to)}}),
+			target := overrideTarget{pools: []forecast.PoolChange{
+				forecast.NewPoolChange(pool.Of(f.Deployment("dev", "paused", row.from)), paused, sizing.Decision{Goal: sizing.Goal{Wanted: sizing.Exactly(row.to)}}),
 				{Resulting: v1alpha1.PoolSize{Replicas: &row.to}},
 			}}
 			sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -166,7 +166,7 @@ func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Poo
 	}
 
 	d.Obstacle = p.ObstacleTo(d, cluster)
-	change := preview.NewPoolChange(p, cluster, d)
+	change := forecast.NewPoolChange(p, cluster, d)
 	if d.Obstacle == nil && equality.Semantic.DeepEqual(change.Current, change.Resulting) {
 		return unpauseEffect{}, nil
 	}

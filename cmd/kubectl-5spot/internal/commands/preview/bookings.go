@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -62,7 +62,7 @@ func (r *previewRun) fileBookings(namespace string, matches func(v1alpha1.Bookin
 
 // readBookings returns the Bookings of a schedule, as if those from files had been applied. If they cannot be read, it
 // notes that in the result and returns the fallback.
-func (r *previewRun) readBookings(ctx context.Context, result *preview.Preview, o client.Object, fallback []*v1alpha1.Booking) []*v1alpha1.Booking {
+func (r *previewRun) readBookings(ctx context.Context, result *forecast.Preview, o client.Object, fallback []*v1alpha1.Booking) []*v1alpha1.Booking {
 	all, err := r.management.BookingsOf(ctx, o, r.started)
 	if err != nil {
 		result.SeeBookings(nil, err)
@@ -71,7 +71,7 @@ func (r *previewRun) readBookings(ctx context.Context, result *preview.Preview, 
 	return all
 }
 
-func (r *previewRun) showBookings(result *preview.Preview, all []*v1alpha1.Booking) {
+func (r *previewRun) showBookings(result *forecast.Preview, all []*v1alpha1.Booking) {
 	result.SeeBookings(all, nil)
 	r.shownBookings = append(r.shownBookings, all...)
 }

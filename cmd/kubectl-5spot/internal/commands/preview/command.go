@@ -37,16 +37,16 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/explain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
@@ -101,8 +101,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	cmd.Flags().IntVar(&run.weeks, "weeks", 2, "Number of weeks to show in the calendar")
 	cmd.Flags().BoolVar(&run.onlyUnscheduled, "unscheduled", false, "Preview the ScheduledPool of -f on the pools that have no schedule, instead of the pools that it selects. Its poolSelector still applies")
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if run.weeks < 1 || run.weeks > preview.MaxWeeks {
-			return fmt.Errorf("--weeks must be from 1 to %d, not %d", preview.MaxWeeks, run.weeks)
+		if run.weeks < 1 || run.weeks > forecast.MaxWeeks {
+			return fmt.Errorf("--weeks must be from 1 to %d, not %d", forecast.MaxWeeks, run.weeks)
 		}
 		if err := checkAt(run.at, run.started); err != nil {
 			return err
@@ -158,7 +158,7 @@ func suggestFilenameFlag(err error, args []string) error {
 	return err
 }
 
-func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
+func printPreviews(w io.Writer, results []*forecast.Preview, html bool) error {
 	switch {
 	case html && len(results) > 1:
 		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s, or use `kubectl 5spot status -o html`", len(results), results[0].Name)
@@ -166,8 +166,8 @@ func printPreviews(w io.Writer, results []*preview.Preview, html bool) error {
 		return results[0].HTML(w)
 	}
 
-	preview.WriteAll(w, results, useColor(w))
-	if total := preview.Total(results); total != "" {
+	forecast.WriteAll(w, results, useColor(w))
+	if total := forecast.Total(results); total != "" {
 		fmt.Fprintf(w, "\n%s\n", total)
 	}
 	return nil
@@ -278,7 +278,7 @@ type previewRun struct {
 	// bookings holds the Bookings from files, and shownBookings holds the Bookings that any result includes.
 	bookings, shownBookings []*v1alpha1.Booking
 
-	results []*preview.Preview
+	results []*forecast.Preview
 }
 
 // read calls a function that reads from the cluster, unless the cluster is known to be unavailable.
@@ -295,7 +295,7 @@ func (r *previewRun) read(fromCluster func() error) error {
 
 // add previews an object, using all related objects that the user can read from the cluster.
 func (r *previewRun) add(ctx context.Context, object client.Object) (err error) {
-	var result *preview.Preview
+	var result *forecast.Preview
 	switch o := object.(type) {
 	case *v1alpha1.ScheduledMachine:
 		result, err = r.previewMachine(ctx, o)
@@ -311,8 +311,8 @@ func (r *previewRun) add(ctx context.Context, object client.Object) (err error) 
 	return err
 }
 
-func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) (*preview.Preview, error) {
-	var current explain.Situation
+func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) (*forecast.Preview, error) {
+	var current situation.Situation
 	currentErr := r.read(func() (err error) {
 		current, err = r.management.Situation(ctx, client.ObjectKeyFromObject(sm))
 		return err
@@ -332,7 +332,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	filled := sm.DeepCopy()
 	filled.Spec = pool.Fill(filled.Spec)
 	objects.ScheduledMachine = filled
-	result, err := preview.With(objects, sharedErr, r.started, r.at, r.weeks)
+	result, err := forecast.With(objects, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
@@ -356,7 +356,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	return result, nil
 }
 
-func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool) (*preview.Preview, error) {
+func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool) (*forecast.Preview, error) {
 	objects := inputs.PoolObjects{ScheduledPool: sp, Shared: r.shared}
 	readErr := r.read(func() (err error) {
 		objects, err = r.management.PoolInputs(ctx, sp, r.shared)
@@ -368,12 +368,12 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 		}
 	}
 
-	result, err := preview.Pool(objects, readErr, r.started, r.at, r.weeks)
+	result, err := forecast.Pool(objects, readErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
 
-	var changes []preview.PoolChange
+	var changes []forecast.PoolChange
 	readErr = r.read(func() (err error) {
 		changes, err = r.management.PoolChanges(ctx, sp, live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, r.started)
 		return err

@@ -32,10 +32,10 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
@@ -173,11 +173,11 @@ func selectAllPools(spec *v1alpha1.ScheduledPoolSpec) {
 }
 
 // withoutScheduledPools drops the changes to pools that already have a schedule, if --unscheduled is set.
-func (r *previewRun) withoutScheduledPools(namespace string, changes []preview.PoolChange) []preview.PoolChange {
+func (r *previewRun) withoutScheduledPools(namespace string, changes []forecast.PoolChange) []forecast.PoolChange {
 	if !r.onlyUnscheduled {
 		return changes
 	}
-	return slices.DeleteFunc(changes, func(c preview.PoolChange) bool {
+	return slices.DeleteFunc(changes, func(c forecast.PoolChange) bool {
 		return !slices.ContainsFunc(r.unscheduled, func(p overview.UnscheduledPool) bool {
 			return p.Name == c.Name && p.Namespace == namespace && p.Kind == c.Kind
 		})

@@ -32,19 +32,19 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/live"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/preview"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // previewShared previews a SharedSchedule. For a manifest, it adds the effect on the objects that use it.
-func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedSchedule) (*preview.Preview, error) {
+func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedSchedule) (*forecast.Preview, error) {
 	key := client.ObjectKeyFromObject(shared)
 	objects := inputs.SharedObjects{SharedSchedule: shared, Others: r.shared}
 	r.shared[key] = shared
@@ -52,7 +52,7 @@ func (r *previewRun) previewShared(ctx context.Context, shared *v1alpha1.SharedS
 		objects, err = r.management.SharedInputs(ctx, key, r.shared)
 		return err
 	})
-	result, err := preview.Shared(objects, readErr, r.started, r.at, r.weeks)
+	result, err := forecast.Shared(objects, readErr, r.started, r.at, r.weeks)
 	if err != nil || r.files == nil {
 		return result, err
 	}
@@ -92,7 +92,7 @@ func (r *previewRun) warnAboutEditedShared(ctx context.Context, w io.Writer, m *
 }
 
 // describeResized counts the changes of size, or returns "" if there is none.
-func describeResized(changes []preview.PoolChange) string {
+func describeResized(changes []forecast.PoolChange) string {
 	resized := 0
 	for _, c := range changes {
 		if !equality.Semantic.DeepEqual(c.Current, c.Resulting) {
@@ -107,10 +107,10 @@ func describeResized(changes []preview.PoolChange) string {
 
 // effectsOfShared returns what applying the files does now to each pool and ScheduledMachine that uses a SharedSchedule.
 // After an error, the result may be incomplete.
-func (r *previewRun) effectsOfShared(ctx context.Context, shared client.ObjectKey) ([]preview.PoolChange, error) {
+func (r *previewRun) effectsOfShared(ctx context.Context, shared client.ObjectKey) ([]forecast.PoolChange, error) {
 	management := r.management.Snapshot(true)
 	users, incomplete := findAllUsers(ctx, management, shared)
-	var all []preview.PoolChange
+	var all []forecast.PoolChange
 	seen := sets.New[[3]string]() // A pool can have several ScheduledPools.
 	for _, user := range users {
 		changes, err := r.effectsOn(ctx, management, user)
@@ -149,7 +149,7 @@ func findAllUsers(ctx context.Context, management live.Reader, shared client.Obj
 }
 
 // effectsOn returns the changes of a ScheduledMachine, or of the pools of a ScheduledPool.
-func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user selection.Ref) ([]preview.PoolChange, error) {
+func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user selection.Ref) ([]forecast.PoolChange, error) {
 	if user.Kind == kinds.ScheduledPool {
 		sp, err := management.Get(ctx, user.Kind, user.Key())
 		if err != nil {
@@ -167,16 +167,16 @@ func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user
 	}
 
 	objects.Shared = r.shared
-	return []preview.PoolChange{changeOfMachine(objects, r.started)}, nil
+	return []forecast.PoolChange{changeOfMachine(objects, r.started)}, nil
 }
 
 // changeOfMachine describes a ScheduledMachine as a pool of at most one Machine.
-func changeOfMachine(objects inputs.Objects, now time.Time) preview.PoolChange {
+func changeOfMachine(objects inputs.Objects, now time.Time) forecast.PoolChange {
 	sm := objects.ScheduledMachine
 	target := scheduled.MachineTarget(objects)
 	wants := target.PlanWith(target.Override).At(now).Wants
 	exists := sm.Status.MachineRef != nil
-	change := preview.PoolChange{Kind: kinds.ScheduledMachine.Kind, Name: sm.Name, Cluster: sm.Spec.ClusterName, Paused: target.Paused}
+	change := forecast.PoolChange{Kind: kinds.ScheduledMachine.Kind, Name: sm.Name, Cluster: sm.Spec.ClusterName, Paused: target.Paused}
 	change.Current.Replicas = new(int32(0))
 	if exists {
 		change.Current.Replicas = new(int32(1))

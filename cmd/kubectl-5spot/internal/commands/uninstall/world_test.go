@@ -56,7 +56,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -314,7 +314,7 @@ func (w *world) runManager() {
 			return nil
 		},
 	})
-	scaler := &scheduledpool.ScalingReconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: time.Minute}
+	scaler := &scaling.Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: time.Minute}
 	before := w.deployments()
 	for range 3 {
 		for _, md := range before {

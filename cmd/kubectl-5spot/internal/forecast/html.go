@@ -1,0 +1,51 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package forecast
+
+import (
+	_ "embed"
+	"io"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview/webpage"
+)
+
+//go:embed page.html
+var page string
+
+var pageTemplate = webpage.MustParse(page)
+
+// HTML writes the preview as a self-contained HTML page.
+func (p *Preview) HTML(w io.Writer) error {
+	return pageTemplate.Execute(w, struct {
+		*Preview
+		ShowsBookedHours bool
+		Effects          []section
+	}{p, p.showsBookedHours(), p.effects()})
+}
+
+// HoursOn returns the number of hours of the day in which the schedule is fully or partly active.
+//
+// Deprecated: Use OnFor, which returns the exact duration.
+func (d Day) HoursOn() int {
+	n := 0
+	for _, hour := range d.Hours {
+		if hour != Off && hour != Skipped && hour != Grace && hour != bookedHour {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,50 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package topologytaints
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
+
+func TestMayInheritTaintsAcceptsAScheduledMachineOnlyInATopology(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	plain := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "plain"}}
+	fromClass := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "from-class"}}
+	fromClass.Spec.Topology.ClassRef.Name = "class"
+	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(plain, fromClass).Build()}
+	for cluster, want := range map[string]bool{plain.Name: false, fromClass.Name: true, "missing": false} {
+		sm := &v1alpha1.ScheduledMachine{Spec: v1alpha1.ScheduledMachineSpec{ClusterName: cluster}}
+		g.Expect(r.mayInheritTaints(t.Context(), sm)).To(Equal(want), cluster)
+
+		machine := &clusterv1.Machine{Spec: clusterv1.MachineSpec{ClusterName: cluster}}
+		machine.OwnerReferences = []metav1.OwnerReference{{Kind: "ScheduledMachine", Controller: new(true)}}
+		g.Expect(r.mayInheritTaints(t.Context(), machine)).To(Equal(want), cluster)
+
+		machine.OwnerReferences = nil
+		machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "pool"}
+		g.Expect(r.mayInheritTaints(t.Context(), machine)).To(BeTrue(), "a pool can have taints in any Cluster")
+	}
+}

@@ -1,0 +1,71 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+)
+
+// errStale means that a write was skipped because the cache lags behind the API server.
+var errStale = errors.New("the cached objects are out of date")
+
+func isStale(err error) bool { return errors.Is(err, errStale) }
+
+// staleRetry is the requeue delay after errStale. Not every change triggers a reconcile.
+const staleRetry = time.Second
+
+// confirmInputs reads the Cluster and the schedules of a pool from the API server, and returns errStale if the cache
+// has missed an edit of a spec, a pause, a start or a stop.
+// It precedes each removal, because the timers of a manager that was frozen or has lost its
+// connection fire before its cache catches up. The resourceVersion of each write protects the pool and its Machines.
+func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) error {
+	if r.APIReader == nil {
+		return nil
+	}
+
+	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader)) // Concurrent reconciles share their requests.
+	cluster, err := inputs.ReadCluster(ctx, live, o.Cluster.Namespace, o.Cluster.Name)
+	if err != nil {
+		return err
+	}
+	if cluster == nil || cluster.Generation != o.Cluster.Generation {
+		return errStale
+	}
+
+	sources, err := r.readSources(ctx, live, cluster, o.Pool, o.Now)
+	if err != nil {
+		return err
+	}
+	if !slices.EqualFunc(sources, o.Sources, hasSameSpecAndState) {
+		return errStale
+	}
+	return nil
+}
+
+// hasSameSpecAndState ignores a changed Booking or override unless it activates or deactivates the schedule.
+func hasSameSpecAndState(a, b sizing.Source) bool {
+	return a.Revision == b.Revision &&
+		a.Paused == b.Paused &&
+		a.State.Wants == b.State.Wants
+}

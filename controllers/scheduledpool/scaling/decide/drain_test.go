@@ -1,0 +1,128 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package decide_test
+
+import (
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
+	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+)
+
+// poolDrainedByManager returns a pool of the Machines a, b and c, whose window has just closed.
+func poolDrainedByManager(outside int32) *Fixture {
+	f := NewFixture(3, Closed(nil, sizing.Exactly(outside))).WithMachines("a", "b", "c")
+	f.ManagerDrains = true
+	return f
+}
+
+// reportAttempt stores the result of a drain on Machine i, as the controller in ../nodes does.
+func reportAttempt(f *Fixture, i int, attempt scaledown.Attempt) {
+	state := scaledown.ShutdownOf(&f.Machines[i])
+	state.Attempt = attempt
+	state.SetOn(&f.Machines[i].ObjectMeta)
+	shutdown.Drain{Started: f.Now}.SetOn(&f.Machines[i].ObjectMeta)
+}
+
+var drained = scaledown.Attempt{IsOver: true}
+
+func TestPoolShrinksByEachMachineThatTheManagerHasDrained(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(1)
+	f.Protected = []string{"a"}
+	g.Expect(f.Settle()).To(Equal("3 b:Draining c:Draining"))
+
+	reportAttempt(f, 1, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	reportAttempt(f, 2, drained)
+	f.Step()
+	g.Expect(f.String()).To(Equal("3 b:Draining c:Removing"), "the mark precedes the scale-down")
+	g.Expect(f.Settle()).To(Equal("2 b:Draining c:Removing"))
+	g.Expect(f.Step().Condition.Message).To(HaveSuffix("Machine b: Pod team/db: cannot evict pod"))
+	g.Expect(sizing.Decide(pool.Of(f.MD).Input(f.Sources, f.Now)).PendingEdge()).To(BeEmpty(), "other readers see no missed transition")
+
+	f.Machines = f.Machines[:2]
+	reportAttempt(f, 1, drained)
+	g.Expect(f.Settle()).To(Equal("1 b:Removing"))
+}
+
+func TestManagerDrainsOnlyAfterTheGracePeriodOrIfTheNodeIsIdle(t *testing.T) {
+	g, f := NewWithT(t), ClosingPool(0)
+	f.ManagerDrains = true
+	g.Expect(f.Settle()).To(Equal("3 a:Closing b:Closing c:Closing"))
+	countPods(f, 0, 1, 1)
+	g.Expect(f.Settle()).To(Equal("3 a:Draining b:Closing c:Closing"))
+	reportAttempt(f, 0, drained)
+	g.Expect(f.Settle()).To(Equal("2 a:Removing b:Closing c:Closing"))
+	f.Now = Noon.Add(time.Hour)
+	g.Expect(f.Settle()).To(Equal("2 a:Removing b:Draining c:Draining"))
+}
+
+func TestManagersDrainIsCancelled(t *testing.T) {
+	for name, cancel := range map[string]func(*Fixture){
+		"by the next window":     func(f *Fixture) { f.Transition(schedule.On) },
+		"by a pause":             func(f *Fixture) { pause.Set(f.MD, pause.Record{By: "anna"}) },
+		"by an invalid schedule": func(f *Fixture) { f.Sources[0].Problem = "unknown time zone" },
+	} {
+		f := poolDrainedByManager(1)
+		f.Settle()
+		reportAttempt(f, 0, drained)
+		cancel(f)
+		NewWithT(t).Expect(f.Settle()).To(Equal("3 a:Reopening b:Reopening"), name)
+	}
+}
+
+func TestManagersDrainFromBeforeARestoreRemovesNoMachine(t *testing.T) {
+	f := poolDrainedByManager(2)
+	f.Settle()
+	reportAttempt(f, 0, drained)
+	f.Machines[0].CreationTimestamp = metav1.NewTime(f.Now.Add(time.Second))
+	NewWithT(t).Expect(f.Settle()).To(Equal("3 a:Draining"))
+}
+
+func TestDrainedMachinesStayDuringARolloutUnlessAllAreDrained(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(0)
+	Outdate(&f.Machines[0])
+	f.Settle()
+	reportAttempt(f, 0, drained)
+	reportAttempt(f, 1, drained)
+	g.Expect(f.Settle()).To(Equal("3 a:Draining b:Draining c:Draining"))
+	reportAttempt(f, 2, drained)
+	g.Expect(f.Settle()).To(HavePrefix("0"))
+}
+
+func TestEditedTimeoutReachesTheManagersDrainAndItsLossFailsTheWindow(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(2)
+	f.Settle()
+	f.Sources[0].DrainTimeout = new(time.Minute)
+	f.Settle()
+	g.Expect(scaledown.ShutdownOf(&f.Machines[0]).DrainLimit).To(HaveField("Timeout.Duration", time.Minute))
+
+	reportAttempt(f, 0, scaledown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: "Still running (1): team/db"})
+	f.Step()
+	o := f.Observe()
+	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("team/db"))))
+}

@@ -1,0 +1,48 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scaling
+
+import (
+	"context"
+	"time"
+
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+)
+
+// recordFailedWindow stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
+// pool was stale, or if the condition of an earlier failure had to be removed first. An error must not delay the schedule.
+func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
+	c := o.Failure(d, time.Now())
+	hasFailed := c != nil
+	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
+	isStored := hasFailed && stored != nil && c.Status == stored.Status
+	if c == stored || isStored {
+		return true
+	}
+
+	version := o.Pool.GetResourceVersion()
+	err := r.recordCondition(ctx, o, pool.WindowFailedCondition, c)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to update the pool's condition WindowFailed")
+		return true
+	}
+	return hasFailed && o.Pool.GetResourceVersion() != version
+}
