@@ -18,6 +18,7 @@ package forecast
 
 import (
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -109,6 +110,6 @@ func TestCalendarHasEveryDayOnce(t *testing.T) {
 	year := buildDays(s, time.Date(2018, 1, 1, 12, 0, 0, 0, s.Zone()), 7*MaxWeeks)
 	for i, day := range year {
 		g.Expect(day.Name()).To(Equal(time.Date(2018, 1, 1+i, 0, 0, 0, 0, time.UTC).Format("Mon 2006-01-02")))
-		g.Expect(day.HoursOn() > 0).To(Equal(strings.HasPrefix(day.Name(), "Mon")), day.Name())
+		g.Expect(slices.ContainsFunc(day.Hours[:], func(h Hour) bool { return h != Off && h != Skipped })).To(Equal(strings.HasPrefix(day.Name(), "Mon")), day.Name())
 	}
 }

@@ -36,16 +36,3 @@ func (p *Preview) HTML(w io.Writer) error {
 		Effects          []section
 	}{p, p.showsBookedHours(), p.effects()})
 }
-
-// HoursOn returns the number of hours of the day in which the schedule is fully or partly active.
-//
-// Deprecated: Use OnFor, which returns the exact duration.
-func (d Day) HoursOn() int {
-	n := 0
-	for _, hour := range d.Hours {
-		if hour != Off && hour != Skipped && hour != Grace && hour != bookedHour {
-			n++
-		}
-	}
-	return n
-}

@@ -82,7 +82,7 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 		if err != nil {
 			answers = append(answers, situation.UnreadableGate(&gates[i], cluster.Name, name, err))
 		} else {
-			answers = append(answers, situation.GateInCluster(&gates[i], cluster.Name, node, agents, all))
+			answers = append(answers, situation.Gate(&gates[i], cluster.Name, node, agents, all))
 		}
 	}
 	return answers

@@ -36,7 +36,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // Inputs reads a ScheduledMachine with its Cluster, SharedSchedules and ScheduleOverrides. The result is empty if
@@ -135,21 +134,6 @@ func (r Reader) NewOverride(ctx context.Context, target client.Object, spec v1al
 	return override, nil
 }
 
-// Override creates or replaces the ScheduleOverride of target.
-//
-// Deprecated: Use ReplaceOverride, which does not replace an override that the caller has not seen.
-func (r Reader) Override(ctx context.Context, target client.Object, spec v1alpha1.ScheduleOverrideSpec) (override *v1alpha1.ScheduleOverride, err error) {
-	err = retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() error {
-		seen, err := inputs.ReadOverride(ctx, r.management, target)
-		if err != nil {
-			return err
-		}
-		override, err = r.ReplaceOverride(ctx, target, seen, spec)
-		return err
-	})
-	return override, err
-}
-
 // ReplaceOverride writes the ScheduleOverride of target, with the current user in spec.by. seen is the override that
 // the caller has read, or nil if there was none. If that is outdated, the error is a conflict, or reports that the
 // object exists or does not exist. An override with the state Reclaimed is never replaced.
@@ -215,13 +199,6 @@ func (r Reader) RemoveOverride(ctx context.Context, seen *v1alpha1.ScheduleOverr
 		err := r.management.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
 		return r.wrapWriteError("ScheduleOverride", current, err)
 	}))
-}
-
-// Resume deletes the ScheduleOverride of target, if it exists.
-//
-// Deprecated: Use RemoveOverride, which does not delete a reclaim that the caller has not seen.
-func (r Reader) Resume(ctx context.Context, target client.Object) error {
-	return client.IgnoreNotFound(r.management.Delete(ctx, newOverrideFor(target)))
 }
 
 func newOverrideFor(target client.Object) *v1alpha1.ScheduleOverride {

@@ -136,7 +136,7 @@ func (r Reader) explainPoolSizes(ctx context.Context, sp *v1alpha1.ScheduledPool
 		if err != nil {
 			return nil, clusters, err
 		}
-		a := situation.ReportedPoolSize(p, progress, summary, sp)
+		a := situation.PoolSize(p, progress, summary, sp)
 		verdict := verdicts[p.String()]
 		if len(matching) > 1 && verdict.NeedsAttention() {
 			a.Says = overview.Item{Finding: verdict}.State() + ". " + a.Says
@@ -184,7 +184,7 @@ func (r Reader) ExplainSchedulesOf(ctx context.Context, o client.Object) ([]situ
 		return nil, nil, wrapReadError("the Machines of "+p.String(), err)
 	}
 
-	answers := []situation.Answer{situation.ReportedPoolSize(p, progress, situation.Answer{}, schedules...)}
+	answers := []situation.Answer{situation.PoolSize(p, progress, situation.Answer{}, schedules...)}
 	answers = append(answers, r.ExplainOutages(ctx, p.GetNamespace(), p.ClusterName())...)
 	zone := ""
 	for _, sp := range schedules {

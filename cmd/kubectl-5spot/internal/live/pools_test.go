@@ -51,5 +51,5 @@ func TestNamedReturnsSharedScheduleTimezone(t *testing.T) {
 	found, err := r.Named(t.Context(), client.ObjectKey{Namespace: key.Namespace, Name: "ip-10-0-42-17"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found).To(HaveLen(1))
-	g.Expect(found[0].ByItsClock("2026-12-21T21:00:00Z")).To(Equal("Mon 2026-12-21 22:00 CET"))
+	g.Expect(found[0].Timezone).To(Equal("Europe/Berlin"))
 }

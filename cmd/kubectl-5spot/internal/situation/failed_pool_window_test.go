@@ -28,15 +28,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
-func TestReportedPoolSizeHasTheFailedWindowOfAGroupedPoolOrOfTheVariable(t *testing.T) {
+func TestPoolSizeHasTheFailedWindowOfAGroupedPoolOrOfTheVariable(t *testing.T) {
 	const want = "The last window failed at 2026-12-21T08:00:00Z: no capacity."
 	g := NewWithT(t)
 	failed := v1alpha1.FailedWindow{Time: metav1.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC), Reason: v1alpha1.NodeMissingReason, Message: "no capacity"}
 	md := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: "workers"}}
 	sp := &v1alpha1.ScheduledPool{}
 	sp.Status.OmittedPoolGroups = []v1alpha1.PoolGroup{{Kind: "MachineDeployment", Names: []string{md.Name}, LastFailedWindow: &failed}}
-	g.Expect(ReportedPoolSize(pool.Of(md), pool.Progress{}, Answer{}, sp).Because).To(ConsistOf(want))
+	g.Expect(PoolSize(pool.Of(md), pool.Progress{}, Answer{}, sp).Because).To(ConsistOf(want))
 
 	md.Status.Conditions = []metav1.Condition{pool.FailureCondition(failed)}
-	g.Expect(ReportedPoolSize(pool.Of(md), pool.Progress{}, Answer{}).Because).To(ConsistOf(want))
+	g.Expect(PoolSize(pool.Of(md), pool.Progress{}, Answer{}).Because).To(ConsistOf(want))
 }

@@ -32,14 +32,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
-// Gate is like [GateInCluster], but names no blocked DaemonSets.
-func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent) Answer {
-	return GateInCluster(g, cluster, node, agents, nil)
-}
-
-// GateInCluster explains whether a NodeGate keeps Pods off a Node, and what it waits for. agents holds the gate's
+// Gate explains whether a NodeGate keeps Pods off a Node, and what it waits for. agents holds the gate's
 // DaemonSets, and all holds every DaemonSet of the Cluster.
-func GateInCluster(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent, all []*appsv1.DaemonSet) Answer {
+func Gate(g *v1alpha1.NodeGate, cluster string, node *corev1.Node, agents []gate.Agent, all []*appsv1.DaemonSet) Answer {
 	tainted := gate.Key(g.Spec.Taint.Key).Tainted(node)
 	a := Answer{Says: fmt.Sprintf("NodeGate %s does not keep Pods off Node %s of Cluster %s.", g.Name, node.Name, cluster)}
 	if keyIsInUse(g, cluster) {

@@ -37,7 +37,7 @@ func TestGateExplainsSelectorsConditionsAndTheDeadline(t *testing.T) {
 		NodeSelector:   &metav1.LabelSelector{MatchLabels: map[string]string{"pool": "gpu"}},
 		NodeConditions: []v1alpha1.NodeGateCondition{{Type: "GPUReady", Status: "True"}}, Timeout: &metav1.Duration{Duration: 20 * time.Minute},
 	}}
-	reasons := func() []string { return Gate(object, "cluster", node, nil).Because }
+	reasons := func() []string { return Gate(object, "cluster", node, nil, nil).Because }
 	g.Expect(reasons()).To(ConsistOf(ContainSubstring("spec.nodeSelector does not match")))
 	node.Labels = object.Spec.NodeSelector.MatchLabels
 	g.Expect(reasons()).To(HaveExactElements(ContainSubstring("runs on it yet"), "The Node has no condition GPUReady.", ContainSubstring("20m0s (spec.timeout)")))
@@ -52,10 +52,10 @@ func TestGateDoesNotClaimATaintThatAnAetherInstallationManages(t *testing.T) {
 	object := &v1alpha1.NodeGate{Spec: v1alpha1.NodeGateSpec{Taint: v1alpha1.NodeGateTaint{Key: gate.TaintKey}}}
 	object.Status.Problems = []v1alpha1.NodeGateProblem{{Cluster: "a", Reason: v1alpha1.GateKeyInUseReason, Message: "AetherInstallation a manages the taint"}}
 	node := gatetest.NewNode(gatetest.WithTaints(gate.Aether.Taint()))
-	answer := Gate(object, "a", node, nil)
+	answer := Gate(object, "a", node, nil, nil)
 	g.Expect(answer.Says).To(ContainSubstring("does not keep Pods off"))
 	g.Expect(answer.Because).To(ConsistOf(ContainSubstring("AetherInstallation a manages the taint")))
-	g.Expect(Gate(object, "b", node, nil).Says).To(ContainSubstring("keeps Pods off"))
+	g.Expect(Gate(object, "b", node, nil, nil).Says).To(ContainSubstring("keeps Pods off"))
 }
 
 func TestGateNamesTheDaemonSetsThatLackAToleration(t *testing.T) {
@@ -66,7 +66,7 @@ func TestGateNamesTheDaemonSetsThatLackAToleration(t *testing.T) {
 	worker := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: "nfd", Name: "worker"}}
 	reasonsWith := func(taint corev1.Taint) []string {
 		node := gatetest.NewNode(gatetest.WithTaints(taint))
-		return GateInCluster(object, "cluster", node, []gate.Agent{{DaemonSet: plugin}}, []*appsv1.DaemonSet{plugin, worker}).Because
+		return Gate(object, "cluster", node, []gate.Agent{{DaemonSet: plugin}}, []*appsv1.DaemonSet{plugin, worker}).Because
 	}
 	g.Expect(reasonsWith(key.Taint())).To(ContainElement(ContainSubstring("gated Node: nfd/worker. ")))
 	batch := corev1.Taint{Key: "workload", Value: "batch", Effect: corev1.TaintEffectNoSchedule}
@@ -79,6 +79,6 @@ func TestGateNamesThePendingTaintOfAHeldNode(t *testing.T) {
 	nodeGate.Spec.Taint.Key = "example.com/not-ready"
 	namesTaint := ContainElement(ContainSubstring(v1alpha1.PendingTaint + " keeps Pods off the Node"))
 
-	g.Expect(Gate(nodeGate, "ci", node("True", "", pendingTaint), nil).Because).To(namesTaint)
-	g.Expect(Gate(nodeGate, "ci", node("True", ""), nil).Because).NotTo(namesTaint)
+	g.Expect(Gate(nodeGate, "ci", node("True", "", pendingTaint), nil, nil).Because).To(namesTaint)
+	g.Expect(Gate(nodeGate, "ci", node("True", ""), nil, nil).Because).NotTo(namesTaint)
 }

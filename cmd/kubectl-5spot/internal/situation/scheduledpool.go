@@ -38,7 +38,7 @@ import (
 )
 
 // ScheduledPool explains the state of a ScheduledPool's schedule. It omits what the status reports about a single pool,
-// which [ReportedPoolSize] has.
+// which [PoolSize] has.
 func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	ready, active := conditions.Get(sp, v1alpha1.ReadyCondition), conditions.Get(sp, v1alpha1.ScheduleActiveCondition)
 	subject := "ScheduledPool " + sp.Name
@@ -108,14 +108,9 @@ func hasReportWithReason(sp *v1alpha1.ScheduledPool, reason string) bool {
 	return slices.ContainsFunc(sp.Status.PoolStatuses, func(p v1alpha1.PoolStatus) bool { return p.Reason == reason })
 }
 
-// PoolSize explains the size of a MachineDeployment or MachinePool. It omits facts that the earlier answer
-// already contains.
-func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer) Answer {
-	return ReportedPoolSize(p, progress, earlier)
-}
-
-// ReportedPoolSize is like [PoolSize], and adds what the status of the pool's schedules reports about it.
-func ReportedPoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
+// PoolSize explains the size of a MachineDeployment or MachinePool, with what the status of its schedules reports
+// about it. It omits facts that the earlier answer already contains.
+func PoolSize(p pool.Pool, progress pool.Progress, earlier Answer, schedules ...*v1alpha1.ScheduledPool) Answer {
 	a := countReadyNodes(p, progress, schedules)
 	facts := append(describeReports(p, schedules), progress.Shortfall, progress.Removal, conditions.GetMessage(p, pool.ScheduleAtRiskCondition),
 		describeFailedWindow(p, schedules), conditions.GetMessage(p, pool.ReplicasScheduledCondition), ownership.DescribeManualScaling(p))

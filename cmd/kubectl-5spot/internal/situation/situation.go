@@ -176,11 +176,8 @@ func (s Situation) isShuttingDown() bool {
 	return shutdown.HasBegun(s.ScheduledMachine, s.Machine)
 }
 
-// ByItsClock converts the UTC timestamps in text to the time zone of the schedule. Messages about the schedule
-// already use that zone, and output that mixes two time zones is easy to misread.
-func (s Situation) ByItsClock(text string) string { return LocalTimes(s.timezone(), text) }
-
-// LocalTimes converts the UTC timestamps in text to the named time zone.
+// LocalTimes converts the UTC timestamps in text to the named time zone. Messages about a schedule already use its
+// zone, and output that mixes two time zones is easy to misread.
 func LocalTimes(zoneName, text string) string {
 	zone, err := timezone.Load(zoneName)
 	if err != nil {

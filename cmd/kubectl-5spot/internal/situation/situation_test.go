@@ -31,7 +31,7 @@ func TestMessagesShowTimesInScheduleTimezone(t *testing.T) {
 	} {
 		sm.Spec.Schedule.Timezone = timezone
 		for _, s := range []Situation{{ScheduledMachine: sm}, {ScheduledMachine: scheduled(), Timezone: timezone}, {Pool: &Pool{Timezone: timezone}}} {
-			NewWithT(t).Expect(s.ByItsClock("Since 2026-10-22T12:58:00Z, until 2026-10-22T13:03:07Z.")).To(Equal(says))
+			NewWithT(t).Expect(LocalTimes(s.timezone(), "Since 2026-10-22T12:58:00Z, until 2026-10-22T13:03:07Z.")).To(Equal(says))
 		}
 	}
 }
