@@ -41,13 +41,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
-var (
-	// overdueReasons mean that Nodes have missed a deadline of their schedule, but can still arrive. Earlier managers
-	// set Stalled for them.
-	overdueReasons = []string{v1alpha1.NodeMissingReason, v1alpha1.HostNotDeletedReason}
-	// stoppedReasons mean that a user keeps the Machines off.
-	stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
-)
+// stoppedReasons mean that a user keeps the Machines off.
+var stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
 
 // waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that. It polls, so
 // that users need no watch permission.
@@ -125,12 +120,10 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 	isNews := w.progress != ready.Message // The message of a stop has its end.
 	w.progress = ready.Message
 
-	// Earlier managers report that the Booking of a Cluster without a schedule is not Ready.
-	isUnscheduled := ready.Reason == v1alpha1.BookingNothingMatchesReason && targets.SelectionOf(b) == targets.Selection{}
-	isStalled := conditions.IsTrue(b, v1alpha1.StalledCondition) && !slices.Contains(overdueReasons, ready.Reason)
+	isStalled := conditions.IsTrue(b, v1alpha1.StalledCondition)
 	isStopped := slices.Contains(stoppedReasons, ready.Reason)
 	switch {
-	case ready.Status == metav1.ConditionTrue || isUnscheduled:
+	case ready.Status == metav1.ConditionTrue:
 		return true, nil
 	case ready.Reason == v1alpha1.BookingEndedReason || ready.Reason == v1alpha1.PoolScaledByOthersReason || isStalled:
 		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)

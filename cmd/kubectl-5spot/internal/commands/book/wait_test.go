@@ -59,10 +59,7 @@ func TestBookWaitsUntilTheTimeoutUnlessWaitingCannotHelp(t *testing.T) {
 		// want is part of the error, or empty if the command succeeds.
 		want string
 	}{
-		"starting": {reason: v1alpha1.BookingStartingReason, timeout: "1ms", want: waits},
-		"late Nodes, reported by an earlier release":   {reason: v1alpha1.NodeMissingReason, stalled: true, timeout: "1ms", want: waits},
-		"a late drain, reported by an earlier release": {reason: v1alpha1.HostNotDeletedReason, stalled: true, timeout: "1ms", want: waits},
-		"no schedule, reported by an earlier release":  {reason: v1alpha1.BookingNothingMatchesReason, stalled: true, timeout: "1ms"},
+		"starting":                       {reason: v1alpha1.BookingStartingReason, timeout: "1ms", want: waits},
 		"stalled":                        {reason: v1alpha1.InvalidSpecReason, stalled: true, timeout: "1ms", want: "are not usable (InvalidSpec)"},
 		"a pool that a user has emptied": {reason: v1alpha1.PoolScaledByOthersReason, timeout: "1ms", want: "are not usable (ScaledByOthers)"},
 		"ended":                          {reason: v1alpha1.BookingEndedReason, timeout: "1ms", want: "are not usable (Ended)"},
