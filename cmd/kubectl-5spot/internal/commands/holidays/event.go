@@ -24,6 +24,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 const (
@@ -52,7 +54,7 @@ func newEvent(c *component, zones *zoneTable) *event {
 	sequence, _ := strconv.Atoi(c.first("SEQUENCE").value) // A missing or invalid value counts as 0.
 	return &event{
 		component: c, zones: zones, start: c.first("DTSTART"), sequence: sequence, stamp: c.first("DTSTAMP").value,
-		name:      cmp.Or(shorten(printable(c.first("SUMMARY").value), maxNameLength), unnamedEvent),
+		name:      cmp.Or(shorten(printable.Line(c.first("SUMMARY").value), maxNameLength), unnamedEvent),
 		cancelled: strings.EqualFold(c.first("STATUS").value, "CANCELLED"),
 	}
 }

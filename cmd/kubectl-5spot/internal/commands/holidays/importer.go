@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 const (
@@ -66,7 +67,7 @@ type importer struct {
 // reject records why a selected event is not imported.
 func (im *importer) reject(e *event, err error) {
 	describe := func(outcome string) string {
-		return shorten(printable(fmt.Sprintf("line %d (%s)%s: %v", e.line, e.name, outcome, err)), maxNoteLength)
+		return shorten(printable.Line(fmt.Sprintf("line %d (%s)%s: %v", e.line, e.name, outcome, err)), maxNoteLength)
 	}
 
 	if !errors.As(err, &shortEventError{}) {

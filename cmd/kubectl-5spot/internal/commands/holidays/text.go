@@ -20,10 +20,11 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 const (
@@ -31,14 +32,6 @@ const (
 	maxNameLength = 100
 	maxNoteLength = 500
 )
-
-// printable returns text as a single line that is safe to write to a terminal.
-func printable(text string) string {
-	return strings.Join(strings.FieldsFunc(text, func(r rune) bool {
-		// Keep zero-width joiners and non-joiners, which are part of the spelling in some languages.
-		return r == ' ' || (!unicode.IsPrint(r) && !unicode.Is(unicode.Join_Control, r))
-	}), " ")
-}
 
 // shorten cuts text to at most limit characters.
 func shorten(text string, limit int) string {
@@ -67,5 +60,5 @@ var plainPunctuation = strings.NewReplacer("’", "'", "‘", "'", "ʼ", "'", "�
 // normalize removes the differences that a filter ignores: case, white space, typographic punctuation and the
 // Unicode encoding of accents.
 func normalize(text string) string {
-	return strings.ToLower(printable(plainPunctuation.Replace(norm.NFKC.String(text))))
+	return strings.ToLower(printable.Line(plainPunctuation.Replace(norm.NFKC.String(text))))
 }
