@@ -34,6 +34,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -258,6 +259,59 @@ func TestUnpauseListsTheMachinesWhoseDrainHasTimedOut(t *testing.T) {
 	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(And(
 		HavePrefix("Machines that the schedules will remove: 1. "),
 		ContainSubstring("MachineDeployment workers of Cluster dev loses Machine overdue: its drain has timed out")))
+}
+
+func TestUnpauseListsAScheduledMachineWhoseDrainHasTimedOut(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Cluster("dev")
+	f.Cluster("moving").Spec.Paused = new(true)
+	began := metav1.NewTime(f.Now.Add(-2 * time.Hour))
+	for _, row := range []struct{ cluster, name, timeout string }{
+		{"dev", "overdue", "1h"}, {"dev", "extended", "3h"}, {"dev", "unlimited", ""}, {"moving", "moved", "1h"},
+	} {
+		sm := addMachineOf(f, f.Machine(row.cluster, row.name, environment.NeverOpen(), true), nil)
+		sm.Spec.NodeDrainTimeout = row.timeout
+		plugintest.PauseAs("ben", sm)
+
+		m := f.Objects[len(f.Objects)-1].(*clusterv1.Machine)
+		m.DeletionTimestamp = &began
+		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(3600))
+		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: began}
+		m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: clusterv1.MachineDeletingDrainingNodeReason}}
+	}
+	plugintest.LogInToFleet(t, f)
+
+	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(And(
+		HavePrefix("Machines that the schedules will remove: 1. "),
+		ContainSubstring("ScheduledMachine overdue of Cluster dev loses its Machine: its drain has timed out")))
+}
+
+func TestUnpauseCountsTheMachinesThatTheManagerWasDraining(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	drain := shutdown.Drain{Started: f.Now.Add(-2 * time.Hour)}
+	md := f.Deployment(f.Cluster("dev").Name, "workers", 1)
+	sp := f.Schedule(md, "workers", environment.NeverOpen(), 1)
+	sp.Spec.NodeDrainTimeout = "1h"
+
+	member := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+		Namespace: md.Namespace, Name: "member", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev", clusterv1.MachineDeploymentNameLabel: md.Name},
+	}}
+	member.Spec.ClusterName = "dev"
+	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&member.ObjectMeta)
+	drain.SetOn(&member.ObjectMeta)
+	f.Objects = append(f.Objects, member)
+
+	var stored metav1.ObjectMeta
+	drain.SetOn(&stored)
+	sm := addMachineOf(f, f.Machine("dev", "desk", environment.NeverOpen(), true), stored.Annotations)
+	sm.Spec.NodeDrainTimeout = "1h"
+	plugintest.PauseAs("ben", sm, sp)
+	plugintest.LogInToFleet(t, f)
+
+	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(And(
+		HavePrefix("Machines that the schedules will remove: 2. "),
+		ContainSubstring("ScheduledMachine desk of Cluster dev loses its Machine"),
+		ContainSubstring("MachineDeployment workers of Cluster dev changes from 1 to 0")))
 }
 
 func TestUnpausePromisesAGracePeriodOnlyIfItStartsAgain(t *testing.T) {

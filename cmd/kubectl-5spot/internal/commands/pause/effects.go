@@ -62,7 +62,8 @@ func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now
 			if err != nil {
 				return nil, err
 			}
-			effects = append(effects, predictMachine(objects, readMachine(ctx, c, o), now))
+			running, terminating := readMachine(ctx, c, o)
+			effects = append(effects, predictMachine(objects, running, now), predictOverdueDrain(objects, terminating, now))
 		case *v1alpha1.ScheduledPool:
 			matched, err := addSchedule(ctx, evaluator, o)
 			if err != nil {
@@ -103,17 +104,21 @@ func addSchedule(ctx context.Context, evaluator *schedules.Evaluator, sp *v1alph
 	return schedules.List(ctx, evaluator.Reader, sp)
 }
 
-// readMachine returns the Machine of a ScheduledMachine, or nil if it has none that runs. The status may not show that,
-// because it is not updated during a pause. If the Machine cannot be read, an empty one stands for that of the status.
-func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
+// readMachine returns the Machine of a ScheduledMachine, if it has one. The status may not show that, because it is not
+// updated during a pause. If the Machine cannot be read, an empty one stands for that of the status.
+func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachine) (running, terminating *clusterv1.Machine) {
 	machine := &clusterv1.Machine{}
 	err := c.Get(ctx, client.ObjectKeyFromObject(sm), machine)
-	runs := err == nil && machine.DeletionTimestamp.IsZero() && (sm.Status.MachineRef != nil || metav1.IsControlledBy(machine, sm))
+	exists := err == nil && (sm.Status.MachineRef != nil || metav1.IsControlledBy(machine, sm))
 	isUnreadable := client.IgnoreNotFound(err) != nil
-	if runs || (isUnreadable && sm.Status.MachineRef != nil) {
-		return machine
+	switch {
+	case exists && !machine.DeletionTimestamp.IsZero():
+		return nil, machine
+	case exists || (isUnreadable && sm.Status.MachineRef != nil):
+		return machine, nil
+	default:
+		return nil, nil
 	}
-	return nil
 }
 
 // uncancelledGracePeriod applies if the manager was down during the pause, or is of a release whose pauses freeze everything.
@@ -142,7 +147,7 @@ func predictMachine(objects inputs.Objects, machine *clusterv1.Machine, now time
 		return unpauseEffect{namespace: sm.Namespace, message: message, machines: machines}
 	}
 	switch {
-	case objects.Cluster != nil && ptr.Deref(objects.Cluster.Spec.Paused, false):
+	case isPaused(objects.Cluster):
 		return effect(0, "stays as it is: Cluster "+sm.Spec.ClusterName+" is paused")
 	case machine != nil && state.Wants.Leaving():
 		return effect(-1, "loses its Machine"+describeGracePeriod(sm, machine, state.Wants)+": "+state.Message)
@@ -151,6 +156,10 @@ func predictMachine(objects inputs.Objects, machine *clusterv1.Machine, now time
 	default:
 		return unpauseEffect{}
 	}
+}
+
+func isPaused(cluster *clusterv1.Cluster) bool {
+	return cluster != nil && ptr.Deref(cluster.Spec.Paused, false)
 }
 
 // predictPool returns an effect without a message if the pool has its scheduled size.
@@ -179,6 +188,30 @@ func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Poo
 	return effect, nil
 }
 
+// overdueLosses describes what a Machine loses when an overdue step of its deletion is ended.
+var overdueLosses = map[shutdown.Stage]string{
+	shutdown.DrainOverdue:   "its drain has timed out, so its remaining Pods stop with the host",
+	shutdown.VolumesOverdue: "the wait for its volumes has timed out, so they may still be attached",
+}
+
+// predictOverdueDrain returns an effect without a message unless the terminating Machine of a ScheduledMachine has
+// exceeded a timeout in the spec. The manager copies these timeouts to the Machine when the pause ends.
+func predictOverdueDrain(objects inputs.Objects, terminating *clusterv1.Machine, now time.Time) unpauseEffect {
+	if terminating == nil || isPaused(objects.Cluster) {
+		return unpauseEffect{}
+	}
+
+	sm := objects.ScheduledMachine
+	terminating.Spec.Deletion = shutdown.WithTimeouts(terminating.Spec.Deletion, sm.Spec)
+	stage, _ := shutdown.ForMachine(sm.Spec).At(shutdown.Progress{Machine: terminating}, now)
+	if overdueLosses[stage] == "" {
+		return unpauseEffect{}
+	}
+
+	message := fmt.Sprintf("ScheduledMachine %s of Cluster %s loses its Machine: %s", sm.Name, sm.Spec.ClusterName, overdueLosses[stage])
+	return unpauseEffect{namespace: sm.Namespace, message: message, machines: -1}
+}
+
 // predictOverdueDrains returns an effect for each Machine whose drain or wait for volumes has timed out during the pause.
 // The manager ends those at once.
 func predictOverdueDrains(ctx context.Context, c client.Reader, p pool.Pool, now time.Time) []unpauseEffect {
@@ -188,15 +221,10 @@ func predictOverdueDrains(ctx context.Context, c client.Reader, p pool.Pool, now
 		return []unpauseEffect{{namespace: p.GetNamespace(), message: fmt.Sprintf("%s may have an overdue drain, which would end at once: %v", p, err)}}
 	}
 
-	losses := map[shutdown.Stage]string{
-		shutdown.DrainOverdue:   "its drain has timed out, so its remaining Pods stop with the host",
-		shutdown.VolumesOverdue: "the wait for its volumes has timed out, so they may still be attached",
-	}
-
 	var effects []unpauseEffect
 	for _, m := range state.ScaledAway(machines) {
 		stage, _ := state.DrainLimitOf(m).Policy().At(shutdown.Progress{Machine: m}, now)
-		if loss := losses[stage]; loss != "" {
+		if loss := overdueLosses[stage]; loss != "" {
 			message := fmt.Sprintf("%s of Cluster %s loses Machine %s: %s", p, p.ClusterName(), m.Name, loss)
 			effects = append(effects, unpauseEffect{namespace: p.GetNamespace(), message: message, machines: -1})
 		}
