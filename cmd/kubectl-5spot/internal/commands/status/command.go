@@ -72,6 +72,9 @@ func NewCommand(f cli.Factory) *cobra.Command {
 	exitCode := addExitCodeFlag(cmd)
 	price := cli.AddPriceFlag(cmd)
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		if err := exitCode.checkArguments(args); err != nil {
+			return err
+		}
 		s, err := flags.ParseOrRedirect(cmd, args)
 		if err != nil {
 			return err

@@ -88,6 +88,8 @@ func TestStatusFailsForAWarningOnlyOnRequest(t *testing.T) {
 		"--exit-code":              Succeed(),
 		"--exit-code=Warning":      MatchError(cli.ErrUnhealthy),
 		"--exit-code=Warning good": Succeed(),
+		"--exit-code Warning":      MatchError(HaveSuffix("write --exit-code=Warning")),
+		"-A --exit-code Warning":   MatchError(HaveSuffix("write --exit-code=Warning")),
 		"--exit-code=Warn":         MatchError(ContainSubstring("use Problem or Warning")),
 	} {
 		_, _, err := plugin.ExecuteLine(t, "status "+args)

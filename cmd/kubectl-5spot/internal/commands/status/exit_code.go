@@ -18,6 +18,7 @@ package status
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -51,6 +52,17 @@ func (f *exitCodeFlag) set(value string) error {
 		*f = exitCodeFlag{}
 	default:
 		return errors.New("use Problem or Warning")
+	}
+	return nil
+}
+
+// checkArguments returns an error if an argument is a severity that a space has separated from the flag. The name of an
+// object has no capitals, so a row named warning stays selectable.
+func (f *exitCodeFlag) checkArguments(args []string) error {
+	for _, arg := range args {
+		if f.isSet && (arg == "Warning" || arg == "Problem") {
+			return fmt.Errorf("%s is read as a name, because a space separates it from --exit-code: write --exit-code=%[1]s", arg)
+		}
 	}
 	return nil
 }
