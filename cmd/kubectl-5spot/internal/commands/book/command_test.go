@@ -143,3 +143,21 @@ func TestBookStartsItsTargetsWhileAListOfHolidaysIsMissing(t *testing.T) {
 		NewWithT(t).Expect(out).To(ContainSubstring("extra machine-hours"), flags)
 	}
 }
+
+func TestBookCountsOnlyItsOwnHoursWhileAListOfHolidaysIsMissing(t *testing.T) {
+	hours := environment.NeverOpen()
+	hours.ExceptionsFrom = []v1alpha1.ScheduleReference{{Name: "deleted"}}
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Machine(f.Cluster("dev").Name, "desk", hours, false)
+	f.Schedule(f.Deployment("dev", "workers", 0), "workers", hours, 2)
+
+	for flags, want := range map[string]string{
+		"":                   "workers: 2.0 extra machine-hours. The pool does not shrink afterwards",
+		"--from tomorrow":    "workers: 2.0 extra machine-hours. The pool does not shrink afterwards",
+		"--schedule sm/desk": "desk: 1.0 extra machine-hours\n",
+	} {
+		plugintest.LogInToFleet(t, f)
+		out, _, err := plugin.ExecuteLine(t, "book dev --for 1h "+flags)
+		NewWithT(t).Expect(out, err).To(ContainSubstring(want), flags)
+	}
+}

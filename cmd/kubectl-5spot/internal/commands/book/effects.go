@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
@@ -49,7 +50,6 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 	// The range includes the longest early start and grace period.
 	start := bookings.StartAfter(b, now)
 	from := start.Add(-min(inputs.MaxTimeout, start.Sub(now)))
-	to := b.Spec.Until.Add(2 * inputs.MaxTimeout)
 	zone := scheduled.ZoneOfTargets(after)
 
 	for i, t := range after.Targets {
@@ -61,13 +61,24 @@ func describeBookingEffects(b *v1alpha1.Booking, before, after targets.Result, n
 		if empty := pool.DescribeEmptyWake(t.Pool, t.Decision); empty != "" {
 			warnings = append(warnings, empty)
 		}
+
+		to, note := b.Spec.Until.Add(2*inputs.MaxTimeout), ""
+		if lacksExceptions(t) {
+			to = b.Spec.Until.Add(t.Decision.Policy().GracePeriod)
+			note = ". The pool does not shrink afterwards while its list of exceptions is missing"
+		}
 		extraAt := func(load sizing.Load) float64 {
 			return max(machineHours(t, from, to, load)-machineHours(before.Targets[i], from, to, load), 0)
 		}
 		extra := formatHourRange(extraAt(sizing.AtMinimum), extraAt(sizing.AtMaximum))
-		effects = append(effects, fmt.Sprintf("%s: %s extra machine-hours", t, extra))
+		effects = append(effects, fmt.Sprintf("%s: %s extra machine-hours%s", t, extra, note))
 	}
 	return effects, warnings
+}
+
+// lacksExceptions reports whether a target is a pool whose booked schedule imports a list of exceptions that is missing.
+func lacksExceptions(t *targets.Target) bool {
+	return t.Machine == nil && slices.ContainsFunc(t.Plans(), (*schedule.Plan).LacksOnlyExceptions)
 }
 
 // describeCoveringNotices returns a warning for each target whose shutdown notice has begun at the start of a Booking.

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -241,7 +242,14 @@ func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha
 		return
 	}
 
-	effects, warnings := describeBookingEffects(b, request.before, after, r.now)
+	before := request.before
+	if slices.ContainsFunc(after.Targets, lacksExceptions) { // A forecast omits such a schedule while it is inactive.
+		start := bookings.StartAfter(b, r.now)
+		before, _ = r.snapshot.TargetsWithout(ctx, b, start) // The same objects were read above.
+		after, _ = r.snapshot.TargetsWith(ctx, b, start)
+	}
+
+	effects, warnings := describeBookingEffects(b, before, after, r.now)
 	for _, line := range effects {
 		fmt.Fprintln(r.messages, "  "+line)
 	}
