@@ -31,7 +31,7 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	yaml "go.yaml.in/yaml/v2"
+	yaml "go.yaml.in/yaml/v4"
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
@@ -159,28 +159,23 @@ func decodeObjects(data []byte, name string) ([]*resource.Info, error) {
 }
 
 // findSyntaxError returns the first YAML error with its line in the file, or nil. kubectl's decoder counts lines from the
-// start of each document.
+// start of each document, and often names the line before the faulty one.
 func findSyntaxError(text []byte, name string) error {
 	decoder := yaml.NewDecoder(bytes.NewReader(text))
-	for {
-		var document any
-		switch err := decoder.Decode(&document); {
-		case errors.Is(err, io.EOF):
-			return nil
-		case err != nil:
-			return fmt.Errorf("%s is not valid YAML in UTF-8: %.*s", name, maxDecodeErrorLength, describeSyntaxError(text, err))
-		}
+	var err error
+	for err == nil {
+		err = decoder.Decode(new(any))
 	}
-}
 
-// describeSyntaxError returns the message of the YAML library, which omits the number of the first line.
-func describeSyntaxError(text []byte, err error) string {
-	message := strings.TrimPrefix(err.Error(), "yaml: ")
-	firstLine, _, _ := bytes.Cut(text, []byte("\n"))
-	if !strings.HasPrefix(message, "line ") && yaml.Unmarshal(firstLine, new(any)) != nil {
-		return "line 1: " + message
+	fault, isFault := errors.AsType[*yaml.LoadError](err)
+	if !isFault {
+		return nil
 	}
-	return message
+	problem := fmt.Sprintf("line %d: %.*s", fault.Mark.Line, maxDecodeErrorLength, fault.Message)
+	if fault.ContextMsg != "" && fault.ContextMark.Line != fault.Mark.Line {
+		problem += fmt.Sprintf(", %s that begins in line %d", fault.ContextMsg, fault.ContextMark.Line)
+	}
+	return fmt.Errorf("%s is not valid YAML in UTF-8: %s", name, problem)
 }
 
 // splitFilenames splits the values of -f at commas, as kubectl does. It keeps a value whole if it matches a file, or

@@ -77,9 +77,14 @@ func TestReadObjectsSplitsAtCommasUnlessTheFileExists(t *testing.T) {
 
 func TestReadObjectsNamesTheFileAndItsLineForInvalidYAML(t *testing.T) {
 	const valid = "apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n---\n"
-	for line, text := range map[string]string{"11": valid + valid + "apiVersion: v1\nmetadata:\n\tname: b\n", "1": "```yaml\n" + valid} {
-		file := plugintest.WriteFile(t, text)
+	for name, row := range map[string]struct{ text, want string }{
+		"a tab in the third document": {valid + valid + "apiVersion: v1\nmetadata:\n\tname: b\n", "line 11: "},
+		"the fence of a code block":   {"```yaml\n" + valid, "line 1: "},
+		"too little indentation":      {valid + "spec:\n    a: 1\n  b: 2\n", "line 7: "},
+		"a list that is not closed":   {valid + "days: [mon\nspec: {}\n", "line 6: .* that begins in line 5"},
+	} {
+		file := plugintest.WriteFile(t, row.text)
 		_, err := ReadObjects(&cobra.Command{}, []string{file})
-		NewWithT(t).Expect(err).To(MatchError(HavePrefix(file + " is not valid YAML in UTF-8: line " + line + ": ")))
+		NewWithT(t).Expect(err).To(MatchError(And(HavePrefix(file+" is not valid YAML in UTF-8: "), MatchRegexp(row.want))), name)
 	}
 }
