@@ -178,8 +178,8 @@ func (all filters) apply(name string, l eventTexts) (imported bool, mapping *fil
 // filter that matched nothing, which is probably a typo.
 func (all filters) report(events []upcomingEvent) (notes []string, err error) {
 	for _, f := range all {
-		if len(f.matched) == 0 {
-			return nil, fmt.Errorf("no event name, description or category matches %q: omit %s to see all names", f.text, f.flag)
+		if len(f.matched) == 0 && !f.matchesAll() {
+			return nil, fmt.Errorf("no event name, description, category or label matches %q: omit %s to see the events", f.text, f.flag)
 		}
 		if f.flag == withoutFlag {
 			notes = append(notes, fmt.Sprintf("%s %q skips %s", f.flag, f.text, listNames(f.matched)))

@@ -227,7 +227,7 @@ func TestReadRequiresExclusionsToMatch(t *testing.T) {
 	_, err = found.Manifest("holidays", "")
 	g.Expect(err).To(MatchError(HavePrefix("the calendar has no upcoming holidays: ")))
 	_, err = Read(sample(t, "public"), now, 0, []string{"Haloween"})
-	g.Expect(err).To(MatchError(HavePrefix(`no event name, description or category matches "Haloween": `)))
+	g.Expect(err).To(MatchError(HavePrefix(`no event name, description, category or label matches "Haloween": `)))
 }
 
 func TestManifestEnforcesExceptionLimit(t *testing.T) {

@@ -34,6 +34,8 @@ func TestImportSampleCalendars(t *testing.T) {
 		{"observances", Options{Without: []string{"Observance", "New Year's Day"}}, "270531-270531 Memorial Day", []string{"skips Tax Day", "skips New Year’s Day"}},
 		{"observances", Options{Only: []string{"public holiday"}}, "270101-270101 New Year’s Day; 270531-270531 Memorial Day", []string{"--only skips Tax Day"}},
 		{"make-up-workday", Options{Only: []string{""}}, "271001-271007 国庆节（休）; 271008-271008 寒露", []string{`add --active category:alternate-workday=09:00-18:00`}},
+		{"make-up-workday", Options{Only: []string{"label:work-holiday"}}, "271001-271007 国庆节（休）",
+			[]string{"--only skips 国庆节（班）, 寒露", `add --active category:alternate-workday=09:00-18:00`}},
 		{"make-up-workday", Options{Only: []string{"work-holiday"}, Active: []string{"category:alternate-workday=09:00-18:00"}},
 			"271001-271007 国庆节（休）; 271009T0900-271009T1800 active 国庆节（班）", []string{"--only skips 寒露"}},
 		{"early-close", Options{Only: []string{"category:US"}}, "271125-271125 Thanksgiving; 271126-271126 Market closes at 13:00", []string{"--only skips"}},
@@ -138,7 +140,7 @@ func TestImportRejectsInvalidOptions(t *testing.T) {
 		"--timezone: unknown time zone":   {Timezone: "Berlin"},
 		`--early-close "Eve": use TEXT=`:  {EarlyClose: []string{"Eve"}},
 		`--active "Run=9-5": use TEXT or`: {Active: []string{"Run=9-5"}},
-		"omit --only to see all names":    {Only: []string{"category:none"}},
+		"omit --only to see the events":    {Only: []string{"category:none"}},
 	} {
 		_, err := Import(sample(t, "public"), now, options)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(message)))

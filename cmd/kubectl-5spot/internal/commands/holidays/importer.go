@@ -200,10 +200,10 @@ func (im *importer) importEvents(events []*event) {
 			}
 		}
 		switch {
-		case !imported || err != nil || len(upcoming[e]) == 0:
-		case isWorkday && mapping == nil:
+		case err != nil || len(upcoming[e]) == 0:
+		case isWorkday && mapping == nil: // Even if --only skips it, because --only chooses the days off.
 			im.ignoredWorkdays = append(im.ignoredWorkdays, e.name)
-		default:
+		case imported:
 			err = im.addOccurrences(e, upcoming[e], mapping)
 		}
 		if len(upcoming[e]) > 0 {

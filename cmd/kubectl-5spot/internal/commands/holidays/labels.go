@@ -89,7 +89,7 @@ func checkOneLabel(events []upcomingEvent, command string) error {
 			title, len(all), describeExamples(all), command, onlyFlag, shell.Quote("label:"+label)))
 	}
 	return fmt.Errorf("the events have different labels, so some may be working days. Run the command of the label that marks days off. "+
-		"For several labels, repeat %s, and for all events, use %[1]s \"\":%s", onlyFlag, indentedList(choices))
+		"For several labels, repeat %s, and for all events, use %[1]s \"\". To leave out one event, add %s NAME:%s", onlyFlag, withoutFlag, indentedList(choices))
 }
 
 func describeExamples(names []string) string {
