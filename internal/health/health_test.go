@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 func TestReasonsHasExactlyOneRuleForEachDeclaredReason(t *testing.T) {
@@ -154,7 +155,11 @@ func parseConditions(list string) (all []metav1.Condition) {
 func TestJudgeObjectWarnsAboutADeclaredStartupKey(t *testing.T) {
 	declared := []v1alpha1.NodeTaint{{Key: "gpu"}, {Key: "node.cilium.io/agent-not-ready"}}
 	ready := []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.PoolAtSizeReason}}
+	inherited := metav1.Condition{
+		Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason, Message: taints.DescribeStartupKey(declared),
+	}
 	for _, o := range []conditions.Getter{
+		&v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{Conditions: []metav1.Condition{ready[0], inherited}}},
 		&v1alpha1.ScheduledMachine{Spec: v1alpha1.ScheduledMachineSpec{NodeTaints: declared}, Status: v1alpha1.ScheduledMachineStatus{Conditions: ready}},
 		&v1alpha1.ScheduledPool{Spec: v1alpha1.ScheduledPoolSpec{NodeTaints: declared}, Status: v1alpha1.ScheduledPoolStatus{Conditions: ready}},
 	} {

@@ -54,6 +54,14 @@ func TestProtectControlPlaneSkipsAndNamesNoExecuteTaints(t *testing.T) {
 	g.Expect(in.AppliedMessage).To(MatchRegexp("^A control plane Node .* Skipped: evict:NoExecute$"))
 }
 
+func TestOmitStartupKeysNamesTheKeyInTheAppliedMessage(t *testing.T) {
+	g, in := NewWithT(t), fixtures.Input()
+	in.Taints = append(in.Taints, v1alpha1.NodeTaint{Key: "node.cilium.io/agent-not-ready", Effect: "NoSchedule"})
+	in.OmitStartupKeys()
+	g.Expect(in.Taints).To(Equal(fixtures.Input().Taints))
+	g.Expect(in.AppliedMessage).To(HavePrefix("The taint node.cilium.io/agent-not-ready in nodeTaints is not applied. "))
+}
+
 func TestUnlinkedNodeNamesHasEachNameOnceUntilTheNodeIsLinked(t *testing.T) {
 	g := NewWithT(t)
 	in := fixtures.Input()
