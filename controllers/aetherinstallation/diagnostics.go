@@ -36,7 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 const (
@@ -166,7 +166,7 @@ func listWarnings(ctx context.Context, live client.Reader) (map[string]corev1.Ev
 		{client.InNamespace(agent.Namespace), client.MatchingFields{"reason": "FailedMount"}},
 	} {
 		list := &corev1.EventList{}
-		if err := live.List(ctx, list, append(options, client.Limit(workload.PageSize))...); err != nil {
+		if err := live.List(ctx, list, append(options, client.Limit(pages.Size))...); err != nil {
 			return nil, fmt.Errorf("listing Events: %w", err)
 		}
 		for _, e := range list.Items {
@@ -189,7 +189,7 @@ func keepLatest(events map[string]corev1.Event, e corev1.Event) {
 // unready ones.
 func listWorkloadPods(ctx context.Context, live client.Reader, workloadName string) (pods []corev1.Pod, err error) {
 	unready := 0
-	for page, err := range workload.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workloadName}) {
+	for page, err := range pages.List[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: workloadName}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Pods: %w", err)
 		}

@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 const (
@@ -146,7 +147,7 @@ func (s *scope) refreshNodes(ctx context.Context, live client.Client, inv *inven
 // takeSnapshot lists the Nodes and agent Pods, and updates the record of Nodes that have the CNI plugin.
 func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error) {
 	snapshot := &nodeSnapshot{installed: sets.New[string]()}
-	for page, err := range workload.ListPages[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
+	for page, err := range pages.List[corev1.PodList](ctx, live, client.InNamespace(agent.Namespace), client.MatchingLabels{agent.NameLabel: agent.Name}) {
 		if err != nil {
 			return nil, fmt.Errorf("listing agent Pods: %w", err)
 		}
@@ -156,7 +157,7 @@ func takeSnapshot(ctx context.Context, live client.Client) (*nodeSnapshot, error
 		}
 	}
 
-	for page, err := range workload.ListPages[corev1.NodeList](ctx, live) {
+	for page, err := range pages.List[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return nil, fmt.Errorf("listing Nodes: %w", err)
 		}

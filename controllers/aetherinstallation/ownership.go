@@ -36,7 +36,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 // The Aether service mesh, https://github.com/bpalermo/aether, has the same Namespace, DaemonSet, ServiceAccount, CNI
@@ -69,7 +69,7 @@ type installedAgents struct {
 // foreign if it has Aether's name or Pod label but is not this provider's DaemonSet, as in the Aether service mesh.
 func readAgents(ctx context.Context, live client.Reader) (installedAgents, error) {
 	var found installedAgents
-	for page, err := range workload.ListPages[appsv1.DaemonSetList](ctx, live) {
+	for page, err := range pages.List[appsv1.DaemonSetList](ctx, live) {
 		if err != nil {
 			return installedAgents{}, fmt.Errorf("listing DaemonSets: %w", err)
 		}

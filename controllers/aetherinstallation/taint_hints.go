@@ -30,7 +30,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 // blockedPodsHint names the Pending host-network Pods that the startup taint keeps off the given Nodes.
@@ -43,7 +43,7 @@ func blockedPodsHint(ctx context.Context, live client.Reader, nodes []*corev1.No
 
 	pods := &corev1.PodList{}
 	unscheduled := client.MatchingFields{"spec.nodeName": "", "spec.hostNetwork": "true", "status.phase": string(corev1.PodPending)}
-	if err := live.List(ctx, pods, unscheduled, client.Limit(workload.PageSize)); err != nil {
+	if err := live.List(ctx, pods, unscheduled, client.Limit(pages.Size)); err != nil {
 		return "", fmt.Errorf("listing Pending host-network Pods: %w", err)
 	}
 
@@ -74,7 +74,7 @@ func guardTolerationsHint(ctx context.Context, live client.Reader, pods []corev1
 	}
 
 	nodes := &corev1.NodeList{}
-	if err := live.List(ctx, nodes, client.Limit(workload.PageSize)); err != nil {
+	if err := live.List(ctx, nodes, client.Limit(pages.Size)); err != nil {
 		return "", fmt.Errorf("listing Nodes: %w", err)
 	}
 

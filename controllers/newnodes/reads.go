@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 // webhookTimeout is how long a webhook may take to admit a Pod before it counts as down. Such a webhook would otherwise use
@@ -120,7 +121,7 @@ func (r *reads) nodesWithPodOf(ctx context.Context, ds *appsv1.DaemonSet) (sets.
 
 func (r *reads) forEachPod(ctx context.Context, visit func(*corev1.Pod), options ...client.ListOption) error {
 	return r.clusters.Do(ctx, r.cluster, func(live client.Client) error {
-		for page, err := range workload.ListPages[corev1.PodList](ctx, live, options...) {
+		for page, err := range pages.List[corev1.PodList](ctx, live, options...) {
 			if err != nil {
 				return fmt.Errorf("listing Pods: %w", err)
 			}

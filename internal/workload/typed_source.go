@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
@@ -48,27 +49,25 @@ type typedSource[Object, Cached any, List client.ObjectList] struct {
 // List trims each page before it reads the next, so that a large list needs little memory.
 func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version string, err error) {
 	var all []any
-	for next := ""; ; {
-		page, err := s.listPage(ctx, next)
+	for page, err := range pages.Read(func(token string) (List, error) { return s.listPage(ctx, token) }) {
 		if err != nil {
 			return "", err
 		}
 		for _, item := range object.ItemsOf(page) {
 			all = append(all, s.trim(any(item).(*Object)))
 		}
-		next = page.GetContinue()
-		if next == "" {
-			s.store.Replace(all)
-			s.onList()
-			return page.GetResourceVersion(), nil
-		}
+		version = page.GetResourceVersion()
 	}
+
+	s.store.Replace(all)
+	s.onList()
+	return version, nil
 }
 
 func (s typedSource[Object, Cached, List]) listPage(ctx context.Context, token string) (List, error) {
 	ctx, cancel := context.WithTimeout(ctx, watchloop.ListTimeout)
 	defer cancel()
-	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.selector, Limit: PageSize, Continue: token})
+	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.selector, Limit: pages.Size, Continue: token})
 }
 
 func (s typedSource[Object, Cached, List]) Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error {

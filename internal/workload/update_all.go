@@ -26,13 +26,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 // UpdateAll applies change to every Node of a cluster, and writes the Nodes that it changed. live must not read
 // from a cache. If the API server rejects a write, UpdateAll continues with the other Nodes and then returns
 // the first error. It is used to remove startup taints when Aether is uninstalled or a NodeGate is cleaned up.
 func UpdateAll(ctx context.Context, live client.Client, fieldManager string, change func(*corev1.Node)) (rejected error) {
-	for page, err := range ListPages[corev1.NodeList](ctx, live) {
+	for page, err := range pages.List[corev1.NodeList](ctx, live) {
 		if err != nil {
 			return fmt.Errorf("listing Nodes: %w", err)
 		}

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
@@ -52,8 +53,6 @@ const (
 	// detectionTime is how long a cluster can be silent before its connection is given up. The cluster is then reported
 	// as unreachable within 35 seconds.
 	detectionTime = maxWatchAge + minPatience
-
-	pageSize = 500
 )
 
 var (
@@ -132,21 +131,18 @@ func (w *nodeWatch) List(ctx context.Context) (version string, err error) {
 
 	w.patience = RequestTimeout // This applies to the watch that follows the list.
 	var all []any
-	next := ""
-	for {
-		page := &corev1.NodeList{}
-		if err := w.live.List(ctx, page, client.Limit(pageSize), client.Continue(next)); err != nil {
+	for page, err := range pages.List[corev1.NodeList](ctx, w.live) {
+		if err != nil {
 			return "", fmt.Errorf("listing Nodes: %w", err)
 		}
 		for i := range page.Items {
 			all = append(all, trim(&page.Items[i]))
 		}
-		next = page.Continue
-		if next == "" {
-			w.nodes.change(func(s watchloop.Store) { s.Replace(all) })
-			return page.ResourceVersion, nil
-		}
+		version = page.ResourceVersion
 	}
+
+	w.nodes.change(func(s watchloop.Store) { s.Replace(all) })
+	return version, nil
 }
 
 // Watch applies the changes after a resourceVersion to the cache, until the watch ends. canResume is false if the Nodes

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
 // parallelClusters is the number of workload clusters that are read at once. An unreachable one takes many seconds.
@@ -120,7 +120,7 @@ func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error)
 		return err
 	}
 
-	for page, err := range workload.ListPages[corev1.NodeList](ctx, w.client) {
+	for page, err := range pages.List[corev1.NodeList](ctx, w.client) {
 		if err != nil {
 			return err
 		}
