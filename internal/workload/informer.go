@@ -54,10 +54,16 @@ type Informer struct {
 func StartInformer[Object, Cached any, List client.ObjectList](
 	w Watches, objects resourceClient[List], selector string, trim func(*Object) *Cached, indexers toolscache.Indexers, onChange func(before, after *Cached),
 ) *Informer {
+	source := typedSource[Object, Cached, List]{objects: objects, kind: reflect.TypeFor[Object]().Name(), labelSelector: selector, trim: trim}
+	return startInformer(w, source, indexers, onChange)
+}
+
+func startInformer[Object, Cached any, List client.ObjectList](
+	w Watches, source typedSource[Object, Cached, List], indexers toolscache.Indexers, onChange func(before, after *Cached),
+) *Informer {
 	i := newInformer(w)
 	setSynced := sync.OnceFunc(i.setSynced)
 	i.Store = toolscache.NewIndexer(toolscache.MetaNamespaceKeyFunc, indexers)
-	source := typedSource[Object, Cached, List]{objects: objects, selector: selector, trim: trim}
 	source.store = watchloop.Store{Objects: i.Store, Handlers: []toolscache.ResourceEventHandler{handlerOf(i, onChange)}}
 	source.onList = func() {
 		i.setErr(nil)
@@ -65,7 +71,7 @@ func StartInformer[Object, Cached any, List client.ObjectList](
 	}
 
 	go watchloop.Run(i.lifetime, source, func(err error) {
-		watchloop.LogFailure(i.lifetime, err, reflect.TypeFor[Object]().Name())
+		watchloop.LogFailure(i.lifetime, err, source.kind)
 		i.setErr(err)
 	})
 	return i.Informer

@@ -30,18 +30,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// resourceClient is the part of a typed client-go client that an informer uses.
+// resourceClient is the part of a typed or dynamic client-go client that an informer uses.
 type resourceClient[List client.ObjectList] interface {
 	List(context.Context, metav1.ListOptions) (List, error)
 	Watch(context.Context, metav1.ListOptions) (watch.Interface, error)
 }
 
-// typedSource is the [watchloop.Source] of an informer. It fills a store with the objects that match a label selector.
+// typedSource is the [watchloop.Source] of an informer. It fills a store with the objects that match its selectors.
 type typedSource[Object, Cached any, List client.ObjectList] struct {
-	objects  resourceClient[List]
-	selector string
-	trim     func(*Object) *Cached
-	store    watchloop.Store
+	objects resourceClient[List]
+	// kind names the objects in the log.
+	kind                         string
+	labelSelector, fieldSelector string
+	trim                         func(*Object) *Cached
+	store                        watchloop.Store
 	// onList is called when the handlers have received a complete list.
 	onList func()
 }
@@ -67,12 +69,13 @@ func (s typedSource[Object, Cached, List]) List(ctx context.Context) (version st
 func (s typedSource[Object, Cached, List]) listPage(ctx context.Context, token string) (List, error) {
 	ctx, cancel := context.WithTimeout(ctx, watchloop.ListTimeout)
 	defer cancel()
-	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.selector, Limit: pages.Size, Continue: token})
+	return s.objects.List(ctx, metav1.ListOptions{LabelSelector: s.labelSelector, FieldSelector: s.fieldSelector, Limit: pages.Size, Continue: token})
 }
 
 func (s typedSource[Object, Cached, List]) Watch(ctx context.Context, after string, timeoutSeconds int64, onEvent func(version string)) error {
 	stream, err := s.objects.Watch(ctx, metav1.ListOptions{
-		LabelSelector: s.selector, ResourceVersion: after, AllowWatchBookmarks: true, TimeoutSeconds: &timeoutSeconds,
+		LabelSelector: s.labelSelector, FieldSelector: s.fieldSelector,
+		ResourceVersion: after, AllowWatchBookmarks: true, TimeoutSeconds: &timeoutSeconds,
 	})
 	if err != nil {
 		return err
