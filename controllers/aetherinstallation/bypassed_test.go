@@ -26,7 +26,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -38,9 +37,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// fixedClient is a ClusterCache that returns the same client for every Cluster.
+// fixedClient returns the same client for every Cluster.
 type fixedClient struct {
-	clustercache.ClusterCache
+	workload.Connections
 	live client.Client
 }
 
@@ -69,7 +68,7 @@ func clusterWithNodeA() (*Reconciler, *scope, *podLister) {
 	live := &podLister{}
 	s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
 	s.state.nodes.boots = map[string]string{"a": "first"}
-	return &Reconciler{Clusters: workload.Clusters{ClusterCache: fixedClient{live: live}}}, s, live
+	return &Reconciler{Clusters: workload.Clusters{Connections: fixedClient{live: live}}}, s, live
 }
 
 func reportOf(node, names string) client.Object {

@@ -28,7 +28,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,10 +37,11 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 // endless is a workload cluster that blocks until the context is done.
-type endless struct{ clustercache.ClusterCache }
+type endless struct{ workload.Connections }
 
 func (endless) GetUncachedClient(ctx context.Context, _ client.ObjectKey) (client.Client, error) {
 	<-ctx.Done()
@@ -70,7 +70,7 @@ func TestReconcileReportsClusterThatExhaustsTimeout(t *testing.T) {
 				return c.SubResource(name).Patch(ctx, o, patch, options...)
 			},
 		}).Build()
-		r := &Reconciler{Client: c, Renderer: renderer, Clusters: workload.Clusters{ClusterCache: endless{}, Secrets: c}}
+		r := &Reconciler{Client: c, Renderer: renderer, Clusters: workload.Clusters{Connections: endless{}, Secrets: c}}
 		for range 2 { // The first reconcile only sets the Paused condition.
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			_, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: key})
@@ -84,7 +84,7 @@ func TestReconcileReportsClusterThatExhaustsTimeout(t *testing.T) {
 
 // reachable is a healthy workload cluster.
 type reachable struct {
-	clustercache.ClusterCache
+	workload.Connections
 	live client.Client
 }
 
@@ -92,8 +92,8 @@ func (c reachable) GetUncachedClient(context.Context, client.ObjectKey) (client.
 	return c.live, nil
 }
 
-func (reachable) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
-	return clustercache.HealthCheckingState{}
+func (reachable) Health(client.ObjectKey) connections.Health {
+	return connections.Health{}
 }
 
 func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
@@ -139,7 +139,7 @@ func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
 				inv.members[canaryID] = cachedObject{Object: canary}
 				s.state.diagnoses[agent.CanaryName] = diagnosis{cause: `a: plugin type="aether-cni" failed (add): full`, checkedAt: time.Now(), interval: time.Hour}
 			}
-			r := &Reconciler{Renderer: renderer, Clusters: workload.Clusters{ClusterCache: reachable{live: remote.Build()}}}
+			r := &Reconciler{Renderer: renderer, Clusters: workload.Clusters{Connections: reachable{live: remote.Build()}}}
 			g.Expect(r.reportOtherRelease(t.Context(), s, inv)).To(Succeed())
 			g.Expect(conditions.GetReason(s.installation, v1alpha1.AgentsReadyCondition)).To(Equal(row.reason))
 		})

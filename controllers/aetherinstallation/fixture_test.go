@@ -81,7 +81,7 @@ func newFixture(t *testing.T) *fixture {
 		WithInterceptorFuncs(interceptor.Funcs{Apply: f.apply}).Build()
 
 	r.Client = f.management
-	r.Clusters.ClusterCache = reachable{workloadCluster, f.live}
+	r.Clusters.Connections = reachable{workloadCluster, f.live}
 	r.Renderer = renderer
 	r.Recorder = &record.FakeRecorder{}
 	r.states.Store(key, state)

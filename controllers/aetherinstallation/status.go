@@ -98,7 +98,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 	case isRejection(err):
 		s.markApplyFailed(fmt.Sprintf("The workload cluster rejected a request: %v", err))
 		return updateStatus, ctrl.Result{}, err
-	case r.Clusters.Untried(ctx, s.cluster):
+	case r.Clusters.Untried(s.cluster):
 		// No connection has been attempted yet. Reporting the cluster as unreachable would let the rollout skip it.
 		return skipStatusUpdate, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}
@@ -111,7 +111,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 	s.markAllUnknown(v1alpha1.ClusterUnreachableReason, message)
 	switch {
 	case errors.Is(err, clustercache.ErrClusterNotConnected):
-		return updateStatus, ctrl.Result{}, nil // The ClusterCache triggers a reconcile when it connects.
+		return updateStatus, ctrl.Result{}, nil // The next connection triggers a reconcile.
 	case errors.Is(err, errUnreachable) || workload.TimedOut(err):
 		return updateStatus, ctrl.Result{RequeueAfter: workload.RetryInterval}, nil
 	}

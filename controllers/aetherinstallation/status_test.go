@@ -79,7 +79,7 @@ func TestHandleErrorDoesNotReportAClusterAsUnreachableBeforeTheFirstConnection(t
 	g := NewWithT(t)
 	s := &scope{installation: &v1alpha1.AetherInstallation{}, cluster: &clusterv1.Cluster{}}
 	s.cluster.Status.Initialization.InfrastructureProvisioned = new(true)
-	r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{}, Secrets: fake.NewClientBuilder().Build()}}
+	r := &Reconciler{Clusters: workload.Clusters{Connections: reachable{}, Secrets: fake.NewClientBuilder().Build()}}
 
 	action, result, err := r.handleError(t.Context(), s, clustercache.ErrClusterNotConnected)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -76,7 +76,7 @@ func (s *scope) reportIncompleteSync(result syncResult) statusAction {
 // syncObjects makes the workload cluster contain exactly the desired objects for the rendered manifests.
 // It checks the watch cache first, and reads the objects from the API server only if they seem to differ.
 func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unstructured.Unstructured) (result syncResult, err error) {
-	healthy := r.Clusters.GetHealthCheckingState(ctx, s.key).ConsecutiveFailures == 0
+	healthy := !r.Clusters.Health(s.key).IsDown
 	if s.deleting { // An uninstall lists the Nodes on every reconcile, so cached data is not enough.
 		if !healthy {
 			return syncResult{}, errUnreachable
@@ -125,7 +125,7 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 // pollNodesAndCanary reads the state that the watch cache does not hold: which Nodes have an agent, and
 // whether the canary (test) Pod has started. It also updates the stored list of Nodes with the CNI plugin.
 func (r *Reconciler) pollNodesAndCanary(ctx context.Context, s *scope, inv *inventory) error {
-	healthy := r.Clusters.GetHealthCheckingState(ctx, s.key).ConsecutiveFailures == 0
+	healthy := !r.Clusters.Health(s.key).IsDown
 	if err := r.refreshNodesIfDue(ctx, s, inv, healthy); err != nil || !healthy {
 		return err
 	}

@@ -93,7 +93,7 @@ func TestReportWorkloadsHoldsTheRolloutUntilEnoughNewAgentsAreReady(t *testing.T
 			inv := &inventory{observedAt: noon.Add(row.elapsed), members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: cachedObject{Object: guard}}}
 
 			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState(), currentRelease: true}
-			r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{live: fake.NewClientBuilder().Build()}}}
+			r := &Reconciler{Clusters: workload.Clusters{Connections: reachable{live: fake.NewClientBuilder().Build()}}}
 			r.reportWorkloads(t.Context(), s, inv)
 			NewWithT(t).Expect(s.rolloutDone).To(Equal(row.done))
 		})
@@ -122,7 +122,7 @@ func TestReportWorkloadsHoldsTheRolloutUntilTheCanaryAndTheGuardHaveStarted(t *t
 			inv := &inventory{members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: cachedObject{Object: guard}}}
 
 			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState(), currentRelease: true}
-			r := &Reconciler{Clusters: workload.Clusters{ClusterCache: reachable{live: fake.NewClientBuilder().Build()}}}
+			r := &Reconciler{Clusters: workload.Clusters{Connections: reachable{live: fake.NewClientBuilder().Build()}}}
 			r.reportWorkloads(t.Context(), s, inv)
 			NewWithT(t).Expect(s.rolloutDone).To(Equal(row.done))
 		})

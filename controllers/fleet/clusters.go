@@ -17,7 +17,6 @@ limitations under the License.
 package fleet
 
 import (
-	"context"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -47,12 +46,12 @@ func (c cluster) isDeleting() bool { return c.object != nil && !c.object.Deletio
 
 func (c cluster) isUnreachable() bool { return c.connection == connectionDown }
 
-func (c *Collector) probe(ctx context.Context, all []clusterv1.Cluster) map[client.ObjectKey]cluster {
+func (c *Collector) probe(all []clusterv1.Cluster) map[client.ObjectKey]cluster {
 	states := make(map[client.ObjectKey]cluster, len(all))
 	for key, object := range index.ByKey(all) {
 		state := cluster{object: object}
 		if !state.isDeleting() && index.Ours(object, c.WatchFilterValue) {
-			state.connection = c.connectionState(ctx, object)
+			state.connection = c.connectionState(object)
 		}
 		states[key] = state
 	}
@@ -69,10 +68,10 @@ func clusterMetrics(all map[client.ObjectKey]cluster) []prometheus.Metric {
 
 // connectionState does not connect. It relies on Cluster API unless the manager has tried the Cluster, so a restart does
 // not end an outage.
-func (c *Collector) connectionState(ctx context.Context, object *clusterv1.Cluster) string {
+func (c *Collector) connectionState(object *clusterv1.Cluster) string {
 	key := client.ObjectKeyFromObject(object)
-	wasTried := !c.Clusters.GetHealthCheckingState(ctx, key).LastProbeTime.IsZero()
-	isSilent := wasTried && c.Clusters.Silent(ctx, key, time.Now())
+	wasTried := c.Clusters.Health(key).WasTried
+	isSilent := c.Clusters.Silent(key, time.Now())
 	switch {
 	case isSilent && !capi.ShouldAnswer(object):
 		return connectionPending

@@ -21,20 +21,21 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestConnectionStateFollowsClusterAPIWithoutAConnection(t *testing.T) {
 	c := &Collector{}
-	c.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	c.Clusters.Connections = workloadtest.Connections{}
 	for probe, want := range map[metav1.ConditionStatus]string{
 		metav1.ConditionTrue: connectionUp, metav1.ConditionFalse: connectionDown, metav1.ConditionUnknown: connectionPending,
 	} {
 		object := &clusterv1.Cluster{}
 		object.Status.Initialization.ControlPlaneInitialized = new(true)
 		conditions.Set(object, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: probe})
-		if got := c.connectionState(t.Context(), object); got != want {
+		if got := c.connectionState(object); got != want {
 			t.Errorf("RemoteConnectionProbe is %s: got %s, want %s", probe, got, want)
 		}
 	}

@@ -107,7 +107,7 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)
-	s.clusters = c.probe(ctx, clusterList.Items)
+	s.clusters = c.probe(clusterList.Items)
 	s.machineByOwner = byOwner(machines.Items)
 	s.scheduledPoolByName = index.ByKey(schedules.Items)
 	s.reportsOf = readReports(schedules.Items)

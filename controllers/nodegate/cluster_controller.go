@@ -75,7 +75,8 @@ func (r *Reconciler) reconcileCluster(ctx context.Context, req ctrl.Request) (ct
 		}
 	}
 
-	id, reachable := r.Clusters.HealthyConnection(ctx, req.NamespacedName)
+	id, connectErr := r.Clusters.Connection(ctx, req.NamespacedName)
+	reachable := connectErr == nil
 	if !reachable || len(running) == 0 {
 		c.disconnect()
 	}

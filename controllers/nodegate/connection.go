@@ -40,7 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
-// connection holds the watches on a workload cluster, for the lifetime of one ClusterCache connection.
+// connection holds the watches on a workload cluster, for the lifetime of one connection to it.
 type connection struct {
 	id      workload.Connection
 	api     workload.WatchClient
@@ -58,7 +58,7 @@ type connection struct {
 	pods map[types.UID]*workload.Informer
 }
 
-// ensureConnection starts the watches, or restarts them if the ClusterCache has reconnected.
+// ensureConnection starts the watches, or restarts them if the connection has been replaced.
 func (c *gatedCluster) ensureConnection(ctx context.Context, clusters workload.Clusters, id workload.Connection) (err error) {
 	c.mu.Lock()
 	connected := c.conn != nil && c.conn.id == id
@@ -89,7 +89,7 @@ func (c *gatedCluster) ensureConnection(ctx context.Context, clusters workload.C
 	}
 
 	c.conn = conn
-	conn.nodes = clusters.StartNodeInformer(conn.watches, c.cluster, conn.api, trimNode, func(before, after *corev1.Node) {
+	conn.nodes = clusters.StartNodeInformer(conn.watches, c.cluster, trimNode, func(before, after *corev1.Node) {
 		if after == nil {
 			c.forgetNode(before)
 		} else {

@@ -67,7 +67,7 @@ func (r *Reconciler) reportCluster(ctx context.Context, g selection, all []selec
 	c := r.gatedCluster(key)
 	synced, syncErr := c.report(g, report)
 	unreachable := ""
-	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
+	if _, err := r.Clusters.Connection(ctx, key); err != nil && !r.Clusters.Untried(cluster) {
 		unreachable = "The Cluster is unreachable, so the taint is neither added nor removed: " + r.Clusters.WhyUnreachable(ctx, key)
 	}
 

@@ -25,8 +25,8 @@ limitations under the License.
 // removed only after the taint has been removed from all Nodes. A manager that starts after a crash or after
 // `clusterctl move` therefore knows every Cluster that may have the taint.
 //
-// The package runs its own informers on the ClusterCache's connection, because the ClusterCache can neither
-// stop a watch nor restrict it to the Pods of one DaemonSet. Only the Node watch is shared with other controllers.
+// The package runs its own informers on the shared connection, so that it can stop a watch, and restrict it to the Pods
+// of one DaemonSet. Only the Node watch is shared with other controllers.
 package nodegate
 
 import (

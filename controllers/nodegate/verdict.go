@@ -64,7 +64,7 @@ func (r *Reconciler) Judge(ctx context.Context, cluster *clusterv1.Cluster, node
 	if len(gates) == 0 {
 		return gate.Verdict{}, nil
 	}
-	if _, reachable := r.Clusters.HealthyConnection(ctx, key); !reachable && !r.Clusters.Untried(ctx, cluster) {
+	if _, err := r.Clusters.Connection(ctx, key); err != nil && !r.Clusters.Untried(cluster) {
 		return gate.Verdict{Standing: gate.Pending, Message: capi.DescribeOutage(cluster.Name)}, nil
 	}
 

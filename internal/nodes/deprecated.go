@@ -183,7 +183,7 @@ func (k *Keeper) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedu
 // Deprecated: Only Go programs written for an earlier release call it.
 // Use Lookup with [Declaration.LikelyNodeNames].
 func (k *Keeper) FindNodeWithoutProviderID(ctx context.Context, d *Declaration) (name string, known bool) {
-	node, known := k.findByName(ctx, d.input(), func(node *corev1.Node) bool { return isOlderThanMachine(node, d.Machine) })
+	node, known := k.findByName(d.input(), func(node *corev1.Node) bool { return isOlderThanMachine(node, d.Machine) })
 	if node == nil {
 		return "", known
 	}

@@ -16,9 +16,9 @@ limitations under the License.
 
 // Package workload gives controllers access to workload clusters: connections, reachability, limits and watches.
 //
-// [Clusters] connects through a ClusterCache. The manager uses [connections.Cache], and a program that embeds single
-// controllers can use Cluster API's. [Nodes] adds Node events and a concurrency limit, and
-// reports how each operation ended in a [Result].
+// [Clusters] uses the [Connections] that all controllers share. [Nodes] adds Node events and a concurrency limit, and
+// reports how each operation ended in a [Result]. Without that limit, one hanging cluster could block all workers of a
+// controller, and no library limits the workers for each cluster.
 package workload
 
 import (
@@ -38,10 +38,11 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/kubeconfig"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
@@ -50,20 +51,38 @@ import (
 )
 
 const (
-	// UnreachableAfter is how long the health probes of a ClusterCache must fail before a workload cluster counts as
-	// unreachable. Cluster API's probes run every 10 seconds, so this allows for two missed probes.
+	// UnreachableAfter is how long a workload cluster without a connection must have been silent to count as unreachable.
 	UnreachableAfter = 25 * time.Second
 	// RetryInterval is the requeue interval while a workload cluster is unreachable. Polling is needed because the
-	// ClusterCache sends no event if a cluster recovers without a reconnect.
+	// connections send no event if a cluster recovers without a reconnect.
 	RetryInterval = 5 * time.Second
 )
 
 // ErrKubeconfig means that a Cluster's kubeconfig Secret is missing, unreadable or invalid.
 var ErrKubeconfig = errors.New("no usable kubeconfig")
 
+// Connections holds the connections to workload clusters. [connections.Cache] implements and documents its methods.
+// Without a connection, they return Cluster API's ErrClusterNotConnected.
+type Connections interface {
+	GetUncachedClient(context.Context, client.ObjectKey) (client.Client, error)
+	GetRESTConfig(context.Context, client.ObjectKey) (*rest.Config, error)
+
+	Health(client.ObjectKey) connections.Health
+	AwaitFirstAttempt(context.Context, client.ObjectKey)
+	AwaitsNodes(client.ObjectKey) bool
+	Source(handler.MapFunc) source.Source
+
+	GetNode(cluster client.ObjectKey, name string) (*corev1.Node, error)
+	ListNodes(client.ObjectKey) ([]corev1.Node, error)
+	LookupNodes(cluster client.ObjectKey, keys []string) ([]corev1.Node, error)
+	Peek(cluster client.ObjectKey, name string) *corev1.Node
+	WatchNodes(client.ObjectKey, connections.Watcher) error
+	Nodes(client.ObjectKey) (*connections.Nodes, error)
+}
+
 // Clusters gives one controller access to the workload clusters.
 type Clusters struct {
-	clustercache.ClusterCache
+	Connections
 	// Secrets reads kubeconfig Secrets. As in Cluster API, a cached reader sees only Secrets with the cluster-name
 	// label.
 	Secrets client.Reader
@@ -77,8 +96,8 @@ type Clusters struct {
 }
 
 // Do calls do with an uncached client for a workload cluster. If do returns Unauthorized, it is called once more
-// with the current credentials from the kubeconfig Secret. This avoids waiting until the ClusterCache notices
-// rotated credentials at its next health probe.
+// with the current credentials from the kubeconfig Secret. This avoids waiting until the connection notices
+// rotated credentials at the next renewal of its Node watch.
 func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(client.Client) error) error {
 	live, err := c.GetUncachedClient(ctx, cluster)
 	if err != nil {
@@ -93,7 +112,7 @@ func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(clie
 	return do(live)
 }
 
-// Connect creates a client from the current content of the kubeconfig Secret, without using the ClusterCache.
+// Connect creates a client from the current content of the kubeconfig Secret, without using the shared connection.
 func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
 	cfg, err := c.LoadKubeconfig(ctx, cluster)
 	if err != nil {
@@ -154,17 +173,15 @@ func (c Clusters) explainMissingSecret(ctx context.Context, cluster client.Objec
 func SecretName(cluster client.ObjectKey) string { return secret.Name(cluster.Name, secret.Kubeconfig) }
 
 // WhyUnreachable returns a message for users about an unreachable workload cluster: the problem with its
-// kubeconfig if there is one, and otherwise the class of the last error. Cluster API's ClusterCache does not report its
-// errors, so with it the message says only what to check.
+// kubeconfig if there is one, and otherwise the class of the last error.
 func (c Clusters) WhyUnreachable(ctx context.Context, cluster client.ObjectKey) string {
 	return c.WhyFailed(ctx, cluster, nil)
 }
 
 // KnownOutage is like [Clusters.WhyUnreachable] if the last attempt to connect has failed, and returns "" otherwise. It
-// does not connect. With Cluster API's ClusterCache, it always returns "".
+// does not connect.
 func (c Clusters) KnownOutage(ctx context.Context, cluster client.ObjectKey) string {
-	own, isOwn := c.ClusterCache.(*connections.Cache)
-	if !isOwn || own.GetHealthCheckingState(ctx, cluster).ConsecutiveFailures == 0 {
+	if !c.Health(cluster).IsDown {
 		return ""
 	}
 	return c.WhyUnreachable(ctx, cluster)
@@ -176,10 +193,7 @@ func (c Clusters) WhyFailed(ctx context.Context, cluster client.ObjectKey, reque
 	if _, err := c.LoadKubeconfig(ctx, cluster); err != nil {
 		return err.Error()
 	}
-	class := failure.ClassOf(requestErr)
-	if own, isOwn := c.ClusterCache.(*connections.Cache); isOwn {
-		class = cmp.Or(own.LastFailure(cluster), class)
-	}
+	class := cmp.Or(c.Health(cluster).Cause, failure.ClassOf(requestErr))
 	return class.Explain(SecretName(cluster))
 }
 
@@ -197,48 +211,31 @@ func ExplainFailure(ctx context.Context, c Clusters, cluster *clusterv1.Cluster,
 	return capi.DescribeControlPlaneWait(cluster)
 }
 
-// Silent reports whether a workload cluster has failed the ClusterCache's health probes for longer than
-// [UnreachableAfter].
-func (c Clusters) Silent(ctx context.Context, cluster client.ObjectKey, now time.Time) bool {
-	state := c.GetHealthCheckingState(ctx, cluster)
-	return state.ConsecutiveFailures > 0 && now.Sub(state.LastProbeSuccessTime) > UnreachableAfter
+// Silent reports whether a workload cluster is down, and has not responded for longer than [UnreachableAfter].
+func (c Clusters) Silent(cluster client.ObjectKey, now time.Time) bool {
+	health := c.Health(cluster)
+	return health.IsDown && now.Sub(health.LastResponse) > UnreachableAfter
 }
 
-// Untried reports whether the ClusterCache has not yet tried to connect to a Cluster, either since the manager
-// started or since its credentials were rejected (for example, an expired token). Callers should keep the existing
-// status until that attempt is made.
-func (c Clusters) Untried(ctx context.Context, cluster *clusterv1.Cluster) bool {
+// Untried reports whether the first attempt to connect to a Cluster has yet to end, as after a restart of the manager.
+// Callers should keep the existing status until then.
+func (c Clusters) Untried(cluster *clusterv1.Cluster) bool {
 	if cluster == nil || !ptr.Deref(cluster.Status.Initialization.InfrastructureProvisioned, false) {
-		return false // The ClusterCache connects only after the infrastructure is provisioned.
+		return false // The manager connects only after the infrastructure is provisioned.
 	}
-	key := client.ObjectKeyFromObject(cluster)
-	state := c.GetHealthCheckingState(ctx, key)
-	if state.ConsecutiveFailures != 1 || state.LastProbeSuccessTime.IsZero() {
-		return state.LastProbeTime.IsZero()
-	}
-	_, err := c.GetReader(ctx, key)
-	return err != nil // A disconnect after just one failed probe means that the credentials were rejected and no reconnect was tried yet.
-}
-
-// AwaitsNodes reports whether Nodes that could not be read are about to arrive. [Clusters.Source] then sends an event,
-// even if the attempt fails. It is false for Cluster API's ClusterCache, whose reads wait for the Nodes.
-func (c Clusters) AwaitsNodes(cluster client.ObjectKey) bool {
-	own, isOwn := c.ClusterCache.(*connections.Cache)
-	return isOwn && !own.HasFailed(cluster)
+	return !c.Health(client.ObjectKeyFromObject(cluster)).WasTried
 }
 
 // AwaitConnection waits for the first attempt to connect to a Cluster, for at most [RequestTimeout]. It is for an action
 // that cannot be repeated later. A status must not wait.
 func (c Clusters) AwaitConnection(ctx context.Context, cluster client.ObjectKey) {
-	if own, isOwn := c.ClusterCache.(*connections.Cache); isOwn {
-		ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
-		defer cancel()
-		own.AwaitFirstAttempt(ctx, cluster)
-	}
+	ctx, cancel := context.WithTimeout(ctx, RequestTimeout)
+	defer cancel()
+	c.AwaitFirstAttempt(ctx, cluster)
 }
 
 // Answers sends a request to a workload cluster and reports whether the API server responds, even with an error.
-// last is the time of the last successful health probe.
+// last is the time of the last renewal of the Node watch.
 func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reachable bool, last time.Time) {
 	const probeTimeout = 500 * time.Millisecond // The timeout is short because other reconciles wait for the result.
 	ctx, cancel := context.WithTimeout(ctx, probeTimeout)
@@ -249,7 +246,7 @@ func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reacha
 		err = live.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})
 	}
 	var apiStatus apierrors.APIStatus
-	return err == nil || errors.As(err, &apiStatus), c.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
+	return err == nil || errors.As(err, &apiStatus), c.Health(cluster).LastResponse
 }
 
 // TimedOut reports whether err is a context deadline or a network timeout.

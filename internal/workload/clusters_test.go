@@ -28,9 +28,10 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 var prod = client.ObjectKey{Namespace: "default", Name: "prod"}
@@ -79,44 +80,28 @@ func TestLoadKubeconfigExplainsInvalidKubeconfig(t *testing.T) {
 	g.Expect(configOf(reader(kubeconfigSecret(complete+"prod")), nil)).To(HaveField("Host", "https://prod.example.com"))
 }
 
-// fakeClusterCache reports a fixed connection state for every workload cluster.
-type fakeClusterCache struct {
-	clustercache.ClusterCache
-	state     clustercache.HealthCheckingState
-	connected bool
+// fixedHealth reports the same health for every workload cluster.
+type fixedHealth struct {
+	Connections
+	health connections.Health
 }
 
-func (r fakeClusterCache) GetHealthCheckingState(context.Context, client.ObjectKey) clustercache.HealthCheckingState {
-	return r.state
-}
-
-func (r fakeClusterCache) GetReader(context.Context, client.ObjectKey) (client.Reader, error) {
-	if r.connected {
-		return nil, nil
-	}
-	return nil, clustercache.ErrClusterNotConnected
-}
+func (f fixedHealth) Health(client.ObjectKey) connections.Health { return f.health }
 
 func TestUntriedIsTrueUntilAConnectionIsAttempted(t *testing.T) {
 	cluster, now := &clusterv1.Cluster{}, time.Now()
 	cluster.Status.Initialization.InfrastructureProvisioned = ptr.To(true)
 	for what, row := range map[string]struct {
-		failures         int
-		tried, succeeded time.Time
-		connected        bool
-		untried          bool
+		health  connections.Health
+		untried bool
 	}{
-		"the manager has just started":     {untried: true},
-		"it was never reached":             {failures: 1, tried: now},
-		"its credentials were refused":     {failures: 1, tried: now, succeeded: now, untried: true},
-		"new credentials were refused too": {failures: 2, tried: now, succeeded: now},
-		"one probe failed":                 {failures: 1, tried: now, succeeded: now, connected: true},
-		"it is reachable":                  {tried: now, succeeded: now, connected: true},
+		"the manager has just started": {untried: true},
+		"it was never reached":         {health: connections.Health{WasTried: true, IsDown: true}},
+		"its connection was lost":      {health: connections.Health{WasTried: true, IsDown: true, LastResponse: now}},
+		"it is reachable":              {health: connections.Health{WasTried: true, LastResponse: now}},
 	} {
-		c := Clusters{ClusterCache: fakeClusterCache{state: clustercache.HealthCheckingState{
-			LastProbeTime: row.tried, LastProbeSuccessTime: row.succeeded, ConsecutiveFailures: row.failures,
-		}, connected: row.connected}}
-		if c.Untried(t.Context(), cluster) != row.untried {
+		c := Clusters{Connections: fixedHealth{health: row.health}}
+		if c.Untried(cluster) != row.untried {
 			t.Errorf("%s: want %t", what, row.untried)
 		}
 	}

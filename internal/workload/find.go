@@ -21,7 +21,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -31,72 +30,41 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
-// cacheSyncTimeout limits how long an operation waits for Cluster API's ClusterCache to sync the Nodes.
-const cacheSyncTimeout = 250 * time.Millisecond
-
 // Find returns the Node of a Machine from the cache, or nil if there is none. The Node must not be modified. Call
 // Find within [Nodes.Do], which classifies its errors.
-func (n *Nodes) Find(ctx context.Context, machine *clusterv1.Machine) (*corev1.Node, error) {
+func (n *Nodes) Find(_ context.Context, machine *clusterv1.Machine) (*corev1.Node, error) {
 	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
-	cached, err := n.Clusters.GetClient(ctx, cluster)
-	if err != nil {
-		return nil, fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
-	}
-
-	cacheCtx, cancel := context.WithTimeout(ctx, cacheSyncTimeout)
-	defer cancel()
-	switch node, err := findNode(cacheCtx, cached, machine); {
+	node, err := n.findNode(cluster, machine)
+	switch {
 	case err == nil:
 		return node, nil
-	case apierrors.IsNotFound(err):
-		return nil, nil
 	case apierrors.IsForbidden(err):
-		return nil, nodesForbidden(cluster, err)
+		return nil, fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
 	case errors.Is(err, connections.ErrStale):
 		return nil, errNotSynced
-	case cacheCtx.Err() != nil:
-		return nil, n.whyNotSynced(ctx, cluster)
 	default:
-		return nil, fmt.Errorf("reading the Node of Machine %s: %w", machine.Name, err)
+		return nil, fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
 	}
-}
-
-// whyNotSynced lists Nodes without the cache to find out why the cache has not synced. It never returns nil.
-func (n *Nodes) whyNotSynced(ctx context.Context, cluster client.ObjectKey) error {
-	switch err := n.Clusters.Do(ctx, cluster, func(live client.Client) error { return live.List(ctx, &corev1.NodeList{}, client.Limit(1)) }); {
-	case apierrors.IsForbidden(err):
-		return nodesForbidden(cluster, err)
-	case err != nil:
-		return fmt.Errorf("listing the Nodes of Cluster %s: %w", cluster.Name, err)
-	default:
-		return errNotSynced
-	}
-}
-
-func nodesForbidden(cluster client.ObjectKey, err error) error {
-	return fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
 }
 
 // findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by
 // providerID. Cluster API reconciles a Machine at most once per second, so waiting for nodeRef would leave time
 // for Pods to be scheduled on the untainted Node.
-func findNode(ctx context.Context, c client.Reader, m *clusterv1.Machine) (*corev1.Node, error) {
+func (n *Nodes) findNode(cluster client.ObjectKey, m *clusterv1.Machine) (*corev1.Node, error) {
 	if m.Status.NodeRef.IsDefined() {
-		node := &corev1.Node{}
-		return node, c.Get(ctx, client.ObjectKey{Name: m.Status.NodeRef.Name}, node)
+		node, err := n.Clusters.GetNode(cluster, m.Status.NodeRef.Name)
+		return node.DeepCopy(), err
 	}
 	if m.Spec.ProviderID == "" {
 		return nil, nil
 	}
 
-	// List all Nodes instead of using a providerID index. An index would make the ClusterCache cache the Nodes of
-	// every cluster, and fail to connect to clusters in which it is not allowed to list Nodes.
-	all := &corev1.NodeList{} // The items share memory with the cache and must not be modified.
-	if err := c.List(ctx, all, client.UnsafeDisableDeepCopy); err != nil {
+	candidates, err := n.Clusters.LookupNodes(cluster, []string{m.Spec.ProviderID})
+	if err != nil {
 		return nil, err
 	}
 
-	matches := slices.DeleteFunc(all.Items, func(n corev1.Node) bool { return n.Spec.ProviderID != m.Spec.ProviderID })
+	matches := slices.DeleteFunc(candidates, func(node corev1.Node) bool { return node.Spec.ProviderID != m.Spec.ProviderID })
 	if len(matches) != 1 || !IsNodeOf(m, &matches[0]) { // Like Cluster API, ignore a providerID that several Nodes share.
 		return nil, nil
 	}

@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
 
-// Watches is what the informers of one controller in one workload cluster share. Unlike those of the ClusterCache,
-// these informers can have their own selectors and can be stopped one by one.
+// Watches is what the informers of one controller in one workload cluster share. Each informer has its own selector,
+// and can be stopped on its own.
 type Watches struct {
 	// Lifetime stops all informers when it is done.
 	Lifetime context.Context
@@ -78,18 +78,12 @@ func startInformer[Object, Cached any, List client.ObjectList](
 }
 
 // StartNodeInformer is like [StartInformer] for all Nodes, but shares the watch of the connection. Its Store may hold
-// Nodes that are not trimmed. With Cluster API's ClusterCache, which may drop the fields that trim keeps, it watches
-// through api instead.
+// Nodes that are not trimmed.
 func (c Clusters) StartNodeInformer(
-	w Watches, cluster client.ObjectKey, api WatchClient, trim func(*corev1.Node) *corev1.Node, onChange func(before, after *corev1.Node),
+	w Watches, cluster client.ObjectKey, trim func(*corev1.Node) *corev1.Node, onChange func(before, after *corev1.Node),
 ) *Informer {
-	own, isOwn := c.ClusterCache.(*connections.Cache)
-	if !isOwn {
-		return StartInformer(w, api.Core.Nodes(), "", trim, nil, onChange)
-	}
-
 	i := newInformer(w)
-	nodes, err := own.Nodes(cluster)
+	nodes, err := c.Nodes(cluster)
 	if err != nil {
 		i.Err = err // The connection has just ended, so the caller is about to get an event.
 		return i.Informer

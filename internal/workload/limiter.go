@@ -113,13 +113,13 @@ func (l *clusterLimiter) recordTimeout(cluster client.ObjectKey, now time.Time) 
 // timeoutPause is the longest time for which one timeout stops the requests to a cluster.
 const timeoutPause = 10 * time.Second
 
-// timedOutSince reports whether a request to the cluster timed out after the last successful health probe, and less than
+// timedOutSince reports whether a request to the cluster timed out after its last response to the Node watch, and less than
 // timeoutPause ago.
-func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastProbeSuccess, now time.Time) bool {
+func (l *clusterLimiter) timedOutSince(cluster client.ObjectKey, lastResponse, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	timedOut := l.lastTimeout[cluster]
-	if timedOut.After(lastProbeSuccess) && now.Sub(timedOut) < timeoutPause {
+	if timedOut.After(lastResponse) && now.Sub(timedOut) < timeoutPause {
 		return true
 	}
 	delete(l.lastTimeout, cluster)

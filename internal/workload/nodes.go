@@ -39,9 +39,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
 const (
@@ -65,8 +65,6 @@ type Nodes struct {
 
 	controller controller.Controller
 	limiter    *clusterLimiter
-	// searchTimeouts holds the workload clusters in which a search has recently timed out.
-	searchTimeouts memo.Expiring[client.ObjectKey, struct{}]
 }
 
 // Build adds watches for kubeconfig Secrets, control planes and workload cluster connections to b, and calls [requeue.Build].
@@ -134,18 +132,16 @@ func (n *Nodes) run(ctx context.Context, cluster *clusterv1.Cluster, operation f
 func (n *Nodes) checkConnection(ctx context.Context, cluster *clusterv1.Cluster) (result Result, isReachable bool) {
 	key := client.ObjectKeyFromObject(cluster)
 	// A watch ends when its cluster disconnects, so every operation makes sure that the Node watch exists.
-	err := n.watchNodes(ctx, key)
+	err := n.watchNodes(key)
 	isDisconnected := errors.Is(err, clustercache.ErrClusterNotConnected)
 	switch {
 	case isDisconnected && n.Clusters.AwaitsNodes(key): // The connection is being opened, and has not failed.
 		return Result{Outcome: Waiting, RetryAfter: RetryInterval}, false
-	case isDisconnected && n.Clusters.Untried(ctx, cluster): // No attempt to connect or reconnect has been made yet.
+	case isDisconnected && n.Clusters.Untried(cluster): // No attempt to connect has been made yet.
 		return Result{Outcome: NotConnected, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}, false
 	case isDisconnected:
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil)}, false // The ClusterCache triggers a reconcile when it connects.
-	case n.Clusters.Silent(ctx, key, time.Now()): // It is connected, but has failed its health probes for too long.
-		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil), RetryAfter: RetryInterval}, false
-	case n.hasJustTimedOut(ctx, key):
+		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, nil)}, false // The next connection triggers a reconcile.
+	case n.hasJustTimedOut(key):
 		return Result{Outcome: Unreachable, Message: n.explain(ctx, cluster, context.DeadlineExceeded), RetryAfter: RetryInterval}, false
 	case err != nil:
 		return Result{Outcome: Waiting, Err: fmt.Errorf("watching the Nodes of Cluster %s: %w", key.Name, err)}, false
@@ -153,22 +149,20 @@ func (n *Nodes) checkConnection(ctx context.Context, cluster *clusterv1.Cluster)
 	return Result{}, true
 }
 
-// hasJustTimedOut reports whether a request has just timed out, and no probe has succeeded since. No requests are sent
+// hasJustTimedOut reports whether a request has just timed out, and the Node watch has not been renewed since. No requests are sent
 // to such a cluster, because each would block a worker until it times out.
-func (n *Nodes) hasJustTimedOut(ctx context.Context, cluster client.ObjectKey) bool {
-	lastAnswer := n.Clusters.GetHealthCheckingState(ctx, cluster).LastProbeSuccessTime
-	return n.limiter.timedOutSince(cluster, lastAnswer, time.Now())
+func (n *Nodes) hasJustTimedOut(cluster client.ObjectKey) bool {
+	return n.limiter.timedOutSince(cluster, n.Clusters.Health(cluster).LastResponse, time.Now())
 }
 
 // watchNodes starts a watch on the Nodes of a workload cluster, unless one is already running.
-func (n *Nodes) watchNodes(ctx context.Context, cluster client.ObjectKey) error {
-	return n.Clusters.Watch(ctx, cluster, clustercache.NewWatcher(clustercache.WatcherOptions{
-		Name:         n.Clusters.Controller + "-nodes",
-		Watcher:      n.controller,
-		Kind:         &corev1.Node{},
-		EventHandler: handler.EnqueueRequestsFromMapFunc(n.Requests(cluster)),
-		Predicates:   []predicate.Predicate{cmp.Or(n.NodeChanged, nodeChanged())},
-	}))
+func (n *Nodes) watchNodes(cluster client.ObjectKey) error {
+	return n.Clusters.WatchNodes(cluster, connections.Watcher{
+		Name:       n.Clusters.Controller,
+		Controller: n.controller,
+		Handler:    handler.EnqueueRequestsFromMapFunc(n.Requests(cluster)),
+		Predicate:  cmp.Or(n.NodeChanged, nodeChanged()),
+	})
 }
 
 // Readiness returns the status of a Node's Ready condition, or "" if there is none.

@@ -26,7 +26,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -101,7 +100,7 @@ func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	}
 	g.Expect(ask("a")).To(HaveExactElements(HavePrefix("Node a is cordoned: run `kubectl uncordon a`"), true))
 	g.Expect(ask("deleted")).To(HaveExactElements("Node deleted does not exist", true))
-	n.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	n.Clusters.Connections = workloadtest.Connections{}
 	g.Expect(ask("a")).To(HaveExactElements("", false))
 }
 

@@ -22,16 +22,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/secret"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
@@ -69,16 +66,4 @@ func ControlPlaneInitialized() predicate.Predicate {
 		return capi.AwaitsControlPlane(e.ObjectOld.(*clusterv1.Cluster)) != capi.AwaitsControlPlane(e.ObjectNew.(*clusterv1.Cluster))
 	}
 	return changed
-}
-
-// Source enqueues the requests for a Cluster when the ClusterCache connects to it or disconnects from it, and when
-// its health probes have failed for [UnreachableAfter].
-//
-// The source keeps running after the controller stops. Cluster API's ClusterCache blocks until each event is received,
-// so a stopped source would prevent the manager from exiting and releasing its leader election lease.
-func (c Clusters) Source(requests handler.MapFunc) source.Source {
-	events := c.GetClusterSource(c.Controller, requests, clustercache.WatchForProbeFailure(UnreachableAfter))
-	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		return events.Start(context.WithoutCancel(ctx), queue)
-	})
 }

@@ -29,7 +29,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -52,19 +51,12 @@ import (
 // controllerName is the name of the controller in logs and metrics.
 const controllerName = "heldnodes"
 
-// readTimeout limits the wait for the Node cache of a workload cluster.
-const readTimeout = 5 * time.Second
-
 // Reconciler checks the cached Nodes of each Cluster that uses the pending taint, or is connected anyway, every five minutes.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client   client.Reader
-	Clusters clustercache.ClusterCache
+	Clusters workload.Connections
 	Recorder record.EventRecorder
-	// Connected returns a cached Node or nil, and never connects to a Cluster. It is optional.
-	Connected interface {
-		Peek(cluster client.ObjectKey, name string) *corev1.Node
-	}
 	// TopologyTaints is the state of the feature gate of that name.
 	TopologyTaints bool
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
@@ -73,7 +65,7 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	connected := workload.Clusters{ClusterCache: r.Clusters, Controller: controllerName}.Source(workload.SameName)
+	connected := r.Clusters.Source(workload.SameName)
 	return ctrl.NewControllerManagedBy(mgr).Named(controllerName).WithOptions(options).WatchesRawSource(connected).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.LabelChangedPredicate{})).Complete(r)
 }
@@ -97,7 +89,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	if usesHold {
 		r.warn(cluster, owners, r.listNodes(ctx, req.NamespacedName))
-	} else if r.Connected != nil { // A user can add the taint to any template, but that is no reason to open a connection.
+	} else { // A user can add the taint to any template, but that is no reason to open a connection.
 		r.warn(cluster, owners, r.peekNodes(req.NamespacedName, machines))
 	}
 	return ctrl.Result{RequeueAfter: report.HoldWarningAfter}, nil
@@ -130,23 +122,17 @@ func (r *Reconciler) readOwners(ctx context.Context, cluster *clusterv1.Cluster,
 // listNodes returns the cached Nodes of a Cluster. An error is only logged, because Cluster API reports an
 // unreachable Cluster.
 func (r *Reconciler) listNodes(ctx context.Context, cluster client.ObjectKey) []corev1.Node {
-	ctx, cancel := context.WithTimeout(ctx, readTimeout)
-	defer cancel()
-	list := &corev1.NodeList{}
-	cached, err := r.Clusters.GetReader(ctx, cluster)
-	if err == nil {
-		err = cached.List(ctx, list, client.UnsafeDisableDeepCopy)
-	}
+	nodes, err := r.Clusters.ListNodes(cluster)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(1).Info("Skipped the check for held Nodes", "error", err.Error())
 	}
-	return list.Items
+	return nodes
 }
 
 // peekNodes returns the Nodes of the Machines if their Cluster is connected.
 func (r *Reconciler) peekNodes(cluster client.ObjectKey, machines []clusterv1.Machine) (found []corev1.Node) {
 	for i := range machines {
-		node := r.Connected.Peek(cluster, machines[i].Status.NodeRef.Name)
+		node := r.Clusters.Peek(cluster, machines[i].Status.NodeRef.Name)
 		if node != nil {
 			found = append(found, *node)
 		}

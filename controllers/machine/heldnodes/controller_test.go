@@ -27,13 +27,14 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 type objects struct {
@@ -79,7 +80,7 @@ func TestReconcileWarnsAboutHeldNodesThatNoConditionReports(t *testing.T) {
 			g.Expect(errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme), corev1.AddToScheme(scheme))).To(Succeed())
 			row.change(o)
 			c, key := fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.sm, &o.machine, &o.node).Build(), client.ObjectKeyFromObject(&o.cluster)
-			r := &Reconciler{Client: c, Clusters: clustercache.NewFakeClusterCache(c, key), Recorder: events}
+			r := &Reconciler{Client: c, Clusters: workloadtest.ConnectedTo(key, c), Recorder: events}
 			g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})).To(HaveField("RequeueAfter", Not(BeZero())))
 			if row.warning == "" {
 				g.Expect(events.Events).To(BeEmpty())
@@ -95,11 +96,11 @@ func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnect
 	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
 	o.machine.OwnerReferences = nil
 	o.machine.Status.NodeRef.Name = o.node.Name
-	cached := cachedNodes{}
-	r := &Reconciler{ // Without Clusters, it cannot open a connection.
-		Client:    fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.machine).Build(),
-		Connected: cached,
-		Recorder:  events,
+	cached := map[string]*corev1.Node{}
+	r := &Reconciler{
+		Client:   fake.NewClientBuilder().WithScheme(scheme).WithObjects(&o.cluster, &o.machine).Build(),
+		Clusters: peekOnly{nodes: cached},
+		Recorder: events,
 	}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(&o.cluster)}
 
@@ -111,6 +112,10 @@ func TestReconcileWarnsAboutTheHeldNodeOfAnOrdinaryPoolOnlyIfItsClusterIsConnect
 	g.Expect(events.Events).To(Receive(HaveSuffix("Remove the taint from the Node, and from its pool's taints or its bootstrap configuration")))
 }
 
-type cachedNodes map[string]*corev1.Node
+// peekOnly panics in every method that would open a connection.
+type peekOnly struct {
+	workload.Connections
+	nodes map[string]*corev1.Node
+}
 
-func (c cachedNodes) Peek(_ client.ObjectKey, name string) *corev1.Node { return c[name] }
+func (p peekOnly) Peek(_ client.ObjectKey, name string) *corev1.Node { return p.nodes[name] }

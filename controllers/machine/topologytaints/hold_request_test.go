@@ -17,7 +17,6 @@ limitations under the License.
 package topologytaints
 
 import (
-	"context"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -25,16 +24,15 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -245,24 +243,24 @@ func TestReconcileReleasesANodeThatGetsThePendingTaintJustAfterThePoolHasLostIt(
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
 }
 
-// laggingCache is a ClusterCache whose cache has not received any Node yet.
-type laggingCache struct{ clustercache.ClusterCache }
+// laggingCache has not received any Node yet.
+type laggingCache struct{ workload.Connections }
 
-func (laggingCache) GetClient(context.Context, client.ObjectKey) (client.Client, error) {
-	return fake.NewClientBuilder().Build(), nil
-}
+func (laggingCache) GetNode(client.ObjectKey, string) (*corev1.Node, error) { return nil, nil }
+
+func (laggingCache) LookupNodes(client.ObjectKey, []string) ([]corev1.Node, error) { return nil, nil }
 
 func TestReconcileReleasesANodeThatReachesTheCacheAfterThePoolHasLostThePendingTaint(t *testing.T) {
 	g := NewWithT(t)
 	m := newHeldMember(t)
-	current := m.Nodes.Clusters.ClusterCache
-	m.Nodes.Clusters.ClusterCache = laggingCache{current}
+	current := m.Nodes.Clusters.Connections
+	m.Nodes.Clusters.Connections = laggingCache{current}
 	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint, pendingTaint))
 
 	m.removePendingTaintFromSpec()
 	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint, pendingTaint))
 
-	m.Nodes.Clusters.ClusterCache = current
+	m.Nodes.Clusters.Connections = current
 	g.Expect(m.reconcileTaints()).To(ConsistOf(foreignTaint))
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())
 }

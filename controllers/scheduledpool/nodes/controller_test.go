@@ -31,7 +31,6 @@ import (
 	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -50,7 +49,7 @@ func TestAdvanceKeepsTheProblemUntilTheNextAttempt(t *testing.T) {
 	state, _ := r.advance(t.Context(), cluster, machine)
 	g.Expect(state).To(Equal(scaledown.Shutdown{Stage: scaledown.Closing}))
 
-	r.Nodes.Clusters.ClusterCache = clustercache.NewFakeEmptyClusterCache()
+	r.Nodes.Clusters.Connections = workloadtest.Connections{}
 	state, _ = r.advance(t.Context(), cluster, machine)
 	g.Expect(state.Problem).To(Equal("rejected"), "the manager is still connecting")
 }

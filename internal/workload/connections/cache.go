@@ -14,18 +14,19 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package connections implements Cluster API's ClusterCache interface for large fleets that are mostly idle.
+// Package connections keeps the connections to workload clusters, for large fleets that are mostly idle.
 //
 // The first use of a Cluster connects to it, and the connection ends when no controller uses it any more. Each
 // connection has one Node watch, which all controllers share, and whose renewals show whether the Cluster is reachable.
-// Cluster API's own implementation connects to every Cluster, probes it, and keeps its discovery tables.
+//
+// Cluster API's ClusterCache instead connects to every Cluster, keeps its discovery tables, and probes it 8,640 times a
+// day. With 100 Clusters that have no schedule, that takes more than twice the memory.
 //
 // No method waits for a workload cluster, except [Cache.AwaitFirstAttempt].
 package connections
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -39,6 +40,7 @@ import (
 	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
@@ -74,8 +76,6 @@ type Cache struct {
 	listeners []func(client.ObjectKey)
 }
 
-var _ clustercache.ClusterCache = &Cache{}
-
 // New returns a Cache that logs with the logger of ctx. Its connections end when [Cache.Start] returns.
 func New(ctx context.Context, options Options) *Cache {
 	c := &Cache{options: options, connecting: make(chan struct{}, max(options.Concurrency, 1)), clusters: map[client.ObjectKey]*cluster{}}
@@ -105,20 +105,6 @@ func (c *Cache) connection(key client.ObjectKey) (*connection, error) {
 	return current, nil
 }
 
-// GetClient returns a client that reads Nodes from the cache, and everything else from the API server.
-func (c *Cache) GetClient(_ context.Context, key client.ObjectKey) (client.Client, error) {
-	current, err := c.connection(key)
-	if err != nil {
-		return nil, err
-	}
-	return cachedClient{Client: current.live, nodes: current.nodes}, nil
-}
-
-// GetReader is like [Cache.GetClient].
-func (c *Cache) GetReader(ctx context.Context, key client.ObjectKey) (client.Reader, error) {
-	return c.GetClient(ctx, key)
-}
-
 // GetUncachedClient returns a client that sends all requests to the API server.
 func (c *Cache) GetUncachedClient(_ context.Context, key client.ObjectKey) (client.Client, error) {
 	current, err := c.connection(key)
@@ -146,59 +132,41 @@ func (c *Cache) Nodes(key client.ObjectKey) (*Nodes, error) {
 	return current.nodes, nil
 }
 
-// Watch adds a watcher of Nodes, unless the current connection has one of that name.
-func (c *Cache) Watch(_ context.Context, key client.ObjectKey, watcher clustercache.Watcher) error {
-	current, err := c.connection(key)
-	if err != nil {
-		return err
-	}
-	if !isNode(watcher.Object()) {
-		return fmt.Errorf("watch %s is for a %T, but only Nodes are cached", watcher.Name(), watcher.Object())
-	}
-	if _, exists := current.watchers.LoadOrStore(watcher.Name(), true); exists {
-		return nil
-	}
-	if err := watcher.Watch(informers{nodes: current.nodes}); err != nil {
-		current.watchers.Delete(watcher.Name())
-		return err
-	}
-	return nil
+// Health is the result of the attempts to connect to a Cluster. The zero value means that no attempt has ended yet.
+type Health struct {
+	// WasTried is true once an attempt has ended.
+	WasTried bool
+	// IsDown is true from a failed attempt or a lost connection until the next connection.
+	IsDown bool
+	// Cause is the class of the last error while IsDown is true.
+	Cause failure.Class
+	// LastResponse is the time of the last renewal of the Node watch.
+	LastResponse time.Time
 }
 
-// GetHealthCheckingState treats each renewal of the Node watch as a successful probe. It reports no failure until the
-// connection is given up. It does not count as a use of the Cluster.
-func (c *Cache) GetHealthCheckingState(_ context.Context, key client.ObjectKey) clustercache.HealthCheckingState {
+// Health reports no failure until the connection is given up. It does not count as a use of the Cluster.
+func (c *Cache) Health(key client.ObjectKey) Health {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if known := c.clusters[key]; known != nil {
 		return known.health
 	}
-	return clustercache.HealthCheckingState{}
+	return Health{}
 }
 
-// LastFailure returns the class of the last error of an unreachable Cluster, and the zero value for any other Cluster.
-func (c *Cache) LastFailure(key client.ObjectKey) failure.Class {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	known := c.clusters[key]
-	if known == nil || known.connection != nil {
-		return failure.Class{}
-	}
-	return known.cause
-}
-
-// HasFailed reports whether the Nodes of a Cluster are unreadable for a reason other than an attempt that is still running.
-func (c *Cache) HasFailed(key client.ObjectKey) bool {
+// AwaitsNodes reports whether Nodes that could not be read are about to arrive. [Cache.Source] then sends an event, even
+// if the attempt fails.
+func (c *Cache) AwaitsNodes(key client.ObjectKey) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	known := c.clusters[key]
 	switch {
 	case known == nil:
-		return false
+		return true
 	case known.connection == nil:
-		return known.wasTried()
+		return !known.wasTried()
 	default:
-		return apierrors.IsForbidden(known.connection.nodes.problem())
+		return !apierrors.IsForbidden(known.connection.nodes.problem())
 	}
 }
 
@@ -213,10 +181,9 @@ func (c *Cache) AwaitFirstAttempt(ctx context.Context, key client.ObjectKey) {
 	}
 }
 
-// GetClusterSource returns a source that maps a Cluster to requests when its Nodes become readable or unreachable, when
-// the class of its error changes, and before its unused connection is closed. The Cluster has only its name and
-// namespace. The options are not needed, because the connection to an unreachable Cluster ends.
-func (c *Cache) GetClusterSource(_ string, requests func(context.Context, client.Object) []ctrl.Request, _ ...clustercache.GetClusterSourceOption) source.Source {
+// Source returns a source that maps a Cluster to requests when its Nodes become readable or unreachable, when the class
+// of its error changes, and before its unused connection is closed. The Cluster has only its name and namespace.
+func (c *Cache) Source(requests handler.MapFunc) source.Source {
 	return source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
 		c.mu.Lock()
 		defer c.mu.Unlock()

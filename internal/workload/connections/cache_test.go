@@ -42,6 +42,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -58,7 +59,7 @@ func TestCacheConnectsOnlyWhileAControllerNeedsTheCluster(t *testing.T) {
 			return testutil.GatherAndCount(metrics.Registry, "capi_cluster_cache_connection_up", "capi_cluster_cache_healthcheck", "capi_cluster_cache_healthchecks_total")
 		}
 		f.reconcile()
-		f.Expect(f.GetHealthCheckingState(f.ctx, prod)).To(BeZero())
+		f.Expect(f.Health(prod)).To(BeZero())
 		pass(time.Hour)
 		f.Expect(f.server.lists.Load() + f.server.sockets.Load()).To(BeZero())
 
@@ -92,16 +93,16 @@ func TestCacheSharesOneNodeWatchBetweenControllersAndGates(t *testing.T) {
 		f.connect()
 		var created atomic.Int64
 		for _, name := range []string{"taints", "pools", "pools"} {
-			f.Expect(f.Watch(f.ctx, prod, clustercache.NewWatcher(clustercache.WatcherOptions{
-				Name: name, Watcher: startAtOnce{f.ctx}, Kind: &corev1.Node{},
-				EventHandler: handler.Funcs{CreateFunc: func(context.Context, event.CreateEvent, workqueue.TypedRateLimitingInterface[ctrl.Request]) {
+			f.Expect(f.WatchNodes(prod, connections.Watcher{
+				Name: name, Controller: startAtOnce{f.ctx}, Predicate: predicate.Funcs{},
+				Handler: handler.Funcs{CreateFunc: func(context.Context, event.CreateEvent, workqueue.TypedRateLimitingInterface[ctrl.Request]) {
 					created.Add(1)
 				}},
-			}))).To(Succeed())
+			})).To(Succeed())
 		}
 		var seen []*corev1.Node
 		watches := workload.Watches{Lifetime: f.ctx, Lock: &sync.Mutex{}, OnSync: func() {}}
-		gate := f.clusters.StartNodeInformer(watches, prod, workload.WatchClient{}, (*corev1.Node).DeepCopy, func(_, node *corev1.Node) { seen = append(seen, node) })
+		gate := f.clusters.StartNodeInformer(watches, prod, (*corev1.Node).DeepCopy, func(_, node *corev1.Node) { seen = append(seen, node) })
 		synctest.Wait()
 		f.server.add("b")
 		f.Expect(created.Load()).To(BeEquivalentTo(4))
@@ -113,6 +114,38 @@ func TestCacheSharesOneNodeWatchBetweenControllersAndGates(t *testing.T) {
 		f.server.add("c")
 		f.Expect(seen).To(HaveLen(2))
 		f.Expect(created.Load()).To(BeEquivalentTo(6))
+	})
+}
+
+func TestWatchNodesPassesOnlyTheEventsThatItsPredicateAccepts(t *testing.T) {
+	test(t, func(f *fixture) {
+		type queue = workqueue.TypedRateLimitingInterface[ctrl.Request]
+		events := make(chan string, 10)
+		f.connect()
+		f.Expect(f.WatchNodes(prod, connections.Watcher{
+			Name: "taints", Controller: startAtOnce{f.ctx},
+			Predicate: predicate.NewPredicateFuncs(func(node client.Object) bool { return node.GetName() != "ignored" }),
+			Handler: handler.Funcs{
+				CreateFunc: func(_ context.Context, e event.CreateEvent, _ queue) {
+					events <- fmt.Sprintf("create %s, initial: %t", e.Object.GetName(), e.IsInInitialList)
+				},
+				UpdateFunc: func(_ context.Context, e event.UpdateEvent, _ queue) {
+					events <- fmt.Sprintf("update %s to %s", e.ObjectOld.GetResourceVersion(), e.ObjectNew.GetResourceVersion())
+				},
+				DeleteFunc: func(_ context.Context, e event.DeleteEvent, _ queue) { events <- "delete " + e.Object.GetName() },
+			},
+		})).To(Succeed())
+		synctest.Wait()
+
+		for _, name := range []string{"b", "ignored"} {
+			f.server.add(name)
+			f.server.cordon(name)
+			f.server.delete(name)
+		}
+		for _, want := range []string{"create a, initial: true", "create b, initial: false", "update 2 to 3", "delete b"} {
+			f.Expect(events).To(Receive(Equal(want)))
+		}
+		f.Expect(events).To(BeEmpty())
 	})
 }
 
@@ -145,7 +178,7 @@ func TestCacheReportsAnOutageInTimeAndRecovers(t *testing.T) {
 					f.server.fail(fault)
 					pass(promised - time.Second)
 					f.Expect(f.isUnreachable()).To(BeTrue())
-					f.Expect(f.clusters.Untried(f.ctx, f.cluster)).To(BeFalse())
+					f.Expect(f.clusters.Untried(f.cluster)).To(BeFalse())
 					f.Expect(f.events.Load()).To(BeEquivalentTo(1))
 					f.Expect(f.nodes()).Error().To(MatchError(clustercache.ErrClusterNotConnected))
 
@@ -200,7 +233,7 @@ func TestCacheReconnectsWithARotatedKubeconfigWithoutAnOutage(t *testing.T) {
 
 		f.server.token.Store("third")
 		pass(promised)
-		f.Expect(f.clusters.Untried(f.ctx, f.cluster)).To(BeFalse())
+		f.Expect(f.clusters.Untried(f.cluster)).To(BeFalse())
 		f.Expect(f.isUnreachable()).To(BeTrue())
 	})
 }

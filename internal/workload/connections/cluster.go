@@ -27,7 +27,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -42,10 +41,6 @@ const (
 	retryJitter   = 0.2
 )
 
-// failuresOfLostConnection is reported when a connection is given up. In Cluster API's convention, a single failure
-// without a connection means that new credentials have yet to be tried.
-const failuresOfLostConnection = 2
-
 // cluster is a Cluster that a controller needs. One goroutine keeps it connected.
 type cluster struct {
 	key  client.ObjectKey
@@ -59,9 +54,7 @@ type cluster struct {
 	uid        types.UID
 	lastUsed   time.Time
 	connection *connection
-	health     clustercache.HealthCheckingState
-	// cause is the class of the last error while there is no connection.
-	cause failure.Class
+	health     Health
 }
 
 func (k *cluster) wake() {
@@ -155,8 +148,7 @@ func (c *Cache) runConnection(ctx context.Context, k *cluster) (wasReached bool,
 
 // recordResponse makes a connection the current one. nodesChanged is true if the Nodes became readable or forbidden.
 func (c *Cache) recordResponse(ctx context.Context, k *cluster, current *connection, nodesChanged bool) {
-	now := time.Now()
-	previous, isRecorded := c.record(ctx, k, current, clustercache.HealthCheckingState{LastProbeTime: now, LastProbeSuccessTime: now})
+	previous, isRecorded := c.record(ctx, k, current, Health{WasTried: true, LastResponse: time.Now()})
 	isNew := previous != current
 	if isNew {
 		ctrl.LoggerFrom(ctx).V(2).Info("Connected")
@@ -170,18 +162,11 @@ func (c *Cache) recordResponse(ctx context.Context, k *cluster, current *connect
 func (c *Cache) recordFailure(ctx context.Context, k *cluster, err error) {
 	cause := failure.ClassOf(err)
 	c.mu.Lock()
-	health := k.health
-	wasConnected := k.connection != nil
-	isNews := health.ConsecutiveFailures == 0 || cause != k.cause
-	k.cause = cause
+	last := k.health
 	c.mu.Unlock()
-	health.LastProbeTime = time.Now()
-	health.ConsecutiveFailures++
-	if wasConnected {
-		health.ConsecutiveFailures = failuresOfLostConnection
-	}
+	isNews := !last.IsDown || cause != last.Cause
 
-	_, isRecorded := c.record(ctx, k, nil, health)
+	_, isRecorded := c.record(ctx, k, nil, Health{WasTried: true, IsDown: true, Cause: cause, LastResponse: last.LastResponse})
 	switch {
 	case !isRecorded:
 	case isNews:
@@ -193,7 +178,7 @@ func (c *Cache) recordFailure(ctx context.Context, k *cluster, err error) {
 }
 
 // record stores the state of a Cluster, unless it was removed, and closes a connection that is no longer current.
-func (c *Cache) record(ctx context.Context, k *cluster, current *connection, health clustercache.HealthCheckingState) (previous *connection, isRecorded bool) {
+func (c *Cache) record(ctx context.Context, k *cluster, current *connection, health Health) (previous *connection, isRecorded bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	previous = k.connection

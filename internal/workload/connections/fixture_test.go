@@ -352,7 +352,7 @@ func test(t *testing.T, run func(*fixture)) {
 				return &rest.Config{Host: strings.Replace(config.Host, "https", "http", 1), BearerToken: config.BearerToken, Dial: f.server.dial}, nil
 			},
 		})
-		f.clusters = workload.Clusters{ClusterCache: f.Cache, Secrets: f.management}
+		f.clusters = workload.Clusters{Connections: f.Cache, Secrets: f.management}
 		go func() { _ = f.Start(t.Context()) }() // Tests may replace f.ctx.
 		f.Expect(f.clusters.Source(func(context.Context, client.Object) []ctrl.Request {
 			f.events.Add(1)
@@ -379,13 +379,8 @@ func (f *fixture) setKubeconfig(host, token string) {
 
 // nodes returns the names of the cached Nodes.
 func (f *fixture) nodes() (names []string, err error) {
-	cached, err := f.GetReader(f.ctx, prod)
-	if err != nil {
-		return nil, err
-	}
-	list := &corev1.NodeList{}
-	err = cached.List(f.ctx, list)
-	for _, node := range list.Items {
+	nodes, err := f.ListNodes(prod)
+	for _, node := range nodes {
 		names = append(names, node.Name)
 	}
 	return names, err
@@ -409,7 +404,7 @@ func (f *fixture) reconcile() {
 	synctest.Wait()
 }
 
-func (f *fixture) isUnreachable() bool { return f.clusters.Silent(f.ctx, prod, time.Now()) }
+func (f *fixture) isUnreachable() bool { return f.clusters.Silent(prod, time.Now()) }
 
 func pass(duration time.Duration) {
 	<-time.After(duration)

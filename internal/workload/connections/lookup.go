@@ -33,8 +33,49 @@ func hostKeys(o any) ([]string, error) {
 	return slices.DeleteFunc(keys, func(key string) bool { return key == "" || key == node.Name }), nil
 }
 
-// Lookup returns the Nodes whose name, provider ID or Machine is one of the keys. They must not be modified.
-func (n *Nodes) Lookup(keys []string) (found []corev1.Node, err error) {
+// currentNodes returns the Nodes of a Cluster. It fails instead of waiting for them, or returning outdated ones.
+func (c *Cache) currentNodes(key client.ObjectKey) (*Nodes, error) {
+	nodes, err := c.Nodes(key)
+	if err != nil {
+		return nil, err
+	}
+	return nodes, nodes.problem()
+}
+
+// GetNode returns a cached Node, which must not be modified, or nil if it does not exist.
+func (c *Cache) GetNode(key client.ObjectKey, name string) (*corev1.Node, error) {
+	nodes, err := c.currentNodes(key)
+	if err != nil {
+		return nil, err
+	}
+	return nodes.get(name), nil
+}
+
+// ListNodes returns all cached Nodes. They must not be modified.
+func (c *Cache) ListNodes(key client.ObjectKey) ([]corev1.Node, error) {
+	nodes, err := c.currentNodes(key)
+	if err != nil {
+		return nil, err
+	}
+
+	items := nodes.Store.List()
+	all := make([]corev1.Node, len(items))
+	for i, item := range items {
+		all[i] = *item.(*corev1.Node)
+	}
+	return all, nil
+}
+
+// LookupNodes returns the cached Nodes whose name, provider ID or Machine is one of the keys. They must not be modified.
+func (c *Cache) LookupNodes(key client.ObjectKey, keys []string) ([]corev1.Node, error) {
+	nodes, err := c.currentNodes(key)
+	if err != nil {
+		return nil, err
+	}
+	return nodes.lookup(keys), nil
+}
+
+func (n *Nodes) lookup(keys []string) (found []corev1.Node) {
 	for _, key := range keys {
 		items, _ := n.Store.ByIndex(hostIndex, key) // This fails only for an unknown index.
 		if named := n.get(key); named != nil {
@@ -47,7 +88,7 @@ func (n *Nodes) Lookup(keys []string) (found []corev1.Node, err error) {
 			}
 		}
 	}
-	return found, n.problem()
+	return found
 }
 
 // Peek returns the last known state of a Node, which must not be modified, or nil. It does not count as a use of the

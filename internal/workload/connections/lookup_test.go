@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-func TestLookupFindsNodesByNameProviderIDAndMachine(t *testing.T) {
+func TestLookupNodesFindsNodesByNameProviderIDAndMachine(t *testing.T) {
 	g, nodes := NewWithT(t), newNodes()
 	for _, host := range [][3]string{{"desk", "host://1", "desk"}, {"a", "host://1", ""}, {"b", "host://2", "desk"}, {"c", "", ""}} {
 		node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: host[0], Annotations: map[string]string{clusterv1.MachineAnnotation: host[2]}}}
@@ -34,10 +34,12 @@ func TestLookupFindsNodesByNameProviderIDAndMachine(t *testing.T) {
 		g.Expect(nodes.Store.Add(node)).To(Succeed())
 	}
 	keys := []string{"desk", "host://1", ""}
-	_, err := nodes.Lookup(keys)
+	key := client.ObjectKey{Name: "connected"}
+	cache := &Cache{clusters: map[client.ObjectKey]*cluster{key: {connection: &connection{nodes: nodes}}}}
+	_, err := cache.LookupNodes(key, keys)
 	g.Expect(err).To(MatchError(ErrStale))
 	nodes.setProblem(nil)
-	g.Expect(nodes.Lookup(keys)).To(ConsistOf(HaveField("Name", "desk"), HaveField("Name", "a"), HaveField("Name", "b")))
+	g.Expect(cache.LookupNodes(key, keys)).To(ConsistOf(HaveField("Name", "desk"), HaveField("Name", "a"), HaveField("Name", "b")))
 }
 
 func TestPeekDoesNotUseACluster(t *testing.T) {

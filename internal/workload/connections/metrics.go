@@ -24,7 +24,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// Cluster API's clustercache package registers these metrics when it is imported, but does not export its variables.
+// Cluster API's clustercache package registers these metrics when it is imported, but does not export its variables. It
+// would panic if they were already registered, so this package must keep importing it for programs that use both.
 var (
 	connectionUp = registered(prometheus.NewGaugeVec(prometheus.GaugeOpts{
 		Name: "capi_cluster_cache_connection_up", Help: "Whether the connection to the cluster is up.",

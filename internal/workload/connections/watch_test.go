@@ -26,7 +26,6 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/watch"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
@@ -47,7 +46,7 @@ func (f *fixture) subscribe() func() []string {
 	}
 	var changes []string
 	watches := workload.Watches{Lifetime: f.ctx, Lock: &sync.Mutex{}, OnSync: func() {}}
-	f.clusters.StartNodeInformer(watches, prod, workload.WatchClient{}, (*corev1.Node).DeepCopy, func(before, after *corev1.Node) {
+	f.clusters.StartNodeInformer(watches, prod, (*corev1.Node).DeepCopy, func(before, after *corev1.Node) {
 		changes = append(changes, describe(before)+" -> "+describe(after))
 	})
 	synctest.Wait()
@@ -63,11 +62,7 @@ func TestCachePassesOnEachChangeOfANodeOnce(t *testing.T) {
 		f.server.cordon("b")
 		f.server.delete("a")
 		f.Expect(f.nodes()).To(ConsistOf("b"))
-		cached, err := f.GetReader(f.ctx, prod)
-		f.Expect(err).NotTo(HaveOccurred())
-		node := &corev1.Node{}
-		f.Expect(cached.Get(f.ctx, client.ObjectKey{Name: "b"}, node)).To(Succeed())
-		f.Expect(node.Spec.Unschedulable).To(BeTrue())
+		f.Expect(f.GetNode(prod, "b")).To(HaveField("Spec.Unschedulable", true))
 
 		pass(2 * watchloop.ShortTimeout) // The next watch must start after these changes.
 		f.Expect(changes()).To(HaveExactElements("none -> b", "b -> cordoned b", "a -> none"))

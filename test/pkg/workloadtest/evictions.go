@@ -29,29 +29,25 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
-// withEvictions gives a fake cluster a REST config that supports only evictions. It passes them to the fake client.
-type withEvictions struct {
-	clustercache.ClusterCache
-	remote client.Client
+// GetRESTConfig returns a config that supports only evictions. It passes them to the fake client.
+func (c Connections) GetRESTConfig(context.Context, client.ObjectKey) (*rest.Config, error) {
+	return &rest.Config{Host: "workload.invalid", Transport: evictionServer{c.remote}, QPS: -1}, nil
 }
 
-func (c withEvictions) GetRESTConfig(context.Context, client.ObjectKey) (*rest.Config, error) {
-	return &rest.Config{Host: "workload.invalid", Transport: c, QPS: -1}, nil
-}
+type evictionServer struct{ remote client.Client }
 
 // RoundTrip answers an eviction as an API server does, including the header that asks for a retry.
-func (c withEvictions) RoundTrip(request *http.Request) (*http.Response, error) {
+func (s evictionServer) RoundTrip(request *http.Request) (*http.Response, error) {
 	defer func() { _ = request.Body.Close() }()
 	eviction := &policyv1.Eviction{}
 	if err := json.NewDecoder(request.Body).Decode(eviction); err != nil {
 		return nil, err
 	}
 
-	err := c.remote.SubResource("eviction").Create(request.Context(), &corev1.Pod{ObjectMeta: eviction.ObjectMeta}, eviction)
+	err := s.remote.SubResource("eviction").Create(request.Context(), &corev1.Pod{ObjectMeta: eviction.ObjectMeta}, eviction)
 	status := metav1.Status{Status: metav1.StatusSuccess, Code: http.StatusCreated}
 	var rejection apierrors.APIStatus
 	switch {

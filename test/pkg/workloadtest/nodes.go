@@ -18,7 +18,6 @@ limitations under the License.
 package workloadtest
 
 import (
-	"sigs.k8s.io/cluster-api/controllers/clustercache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 
@@ -27,8 +26,7 @@ import (
 
 // Connect makes n use a client for one cluster, with one operation at a time. It returns n.
 func Connect(n *workload.Nodes, cluster client.ObjectKey, remote client.Client) *workload.Nodes {
-	cache := withEvictions{ClusterCache: clustercache.NewFakeClusterCache(remote, cluster, "test-nodes"), remote: remote}
-	n.Clusters = workload.Clusters{ClusterCache: cache, Controller: "test", Secrets: remote}
+	n.Clusters = workload.Clusters{Connections: ConnectedTo(cluster, remote), Controller: "test", Secrets: remote}
 	n.Requests = func(client.ObjectKey) handler.MapFunc { return nil }
 	n.Source(1)
 	return n
