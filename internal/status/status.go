@@ -19,6 +19,9 @@ limitations under the License.
 // Controllers use it instead of Cluster API's patch.Helper for two reasons. It writes conditions and other
 // status fields in one request instead of two. It also emits Events only after that write has succeeded,
 // so a retried reconcile does not repeat them.
+//
+// controller-runtime's cache lags behind writes. Without the [WriteCache], a reconcile that read a stale object
+// would repeat a write, get a conflict, and read the object again.
 package status
 
 import (

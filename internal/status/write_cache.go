@@ -33,10 +33,8 @@ const (
 	writeCacheSize = 300
 )
 
-// WriteCache holds the objects that the API server returned for recent status writes. Without it, a
-// reconcile that read a stale object from the informer cache would repeat the write, get a conflict,
-// and read the object again. Controllers that write the status of the same objects share one
-// WriteCache. A nil WriteCache stores nothing.
+// WriteCache holds the objects that the API server returned for recent status writes. Controllers that write the status
+// of the same objects share one WriteCache. A nil WriteCache stores nothing.
 type WriteCache struct {
 	objects *cache.LRUExpireCache
 	locks   keymutex.KeyMutex

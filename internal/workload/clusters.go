@@ -17,8 +17,8 @@ limitations under the License.
 // Package workload gives controllers access to workload clusters: connections, reachability, limits and watches.
 //
 // [Clusters] uses the [Connections] that all controllers share. [Nodes] adds Node events and a concurrency limit, and
-// reports how each operation ended in a [Result]. Without that limit, one hanging cluster could block all workers of a
-// controller, and no library limits the workers for each cluster.
+// reports how each operation ended in a [Result]. A request to an unresponsive cluster blocks a worker until it times out,
+// and controller-runtime cannot limit the workers for each cluster. Without that limit, one cluster could block all of them.
 package workload
 
 import (

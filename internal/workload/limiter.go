@@ -30,9 +30,7 @@ import (
 
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
-// clusterLimiter limits the number of reconciles that access one workload cluster at the same time. Each request
-// to an unresponsive cluster blocks a worker until it times out. Without a limit, one such cluster could block all
-// workers.
+// clusterLimiter limits the number of reconciles that access one workload cluster at the same time.
 type clusterLimiter struct {
 	// limit is the maximum number of concurrent reconciles per cluster.
 	limit int

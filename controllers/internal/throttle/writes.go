@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package throttle keeps a hanging webhook or an unreachable cluster from delaying unrelated Machines.
+//
+// The rate limiters of client-go count requests per second. They cannot keep requests that hang from taking all workers.
 package throttle
 
 import (

@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package memo lets callers share the results of slow reads.
+//
+// singleflight would also share a read that began before the call, and such a read cannot confirm a deletion.
 package memo
 
 import (

@@ -21,6 +21,9 @@ limitations under the License.
 // worker has exited because of a shutdown, the locks are never released and the other workers block.
 // The manager then keeps its lease until its grace period ends, and exits with an error. The bug is
 // kubernetes-sigs/controller-runtime#3538, which is fixed in v0.25.
+//
+// client-go's delaying queue accepts a clock, but has no priorities. The delays of this package therefore replace those of
+// the priority queue, but only with an injected clock.
 package queue
 
 import (

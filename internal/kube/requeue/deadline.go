@@ -15,6 +15,8 @@ limitations under the License.
 */
 
 // Package requeue computes when a controller reconciles an object again, also after an error.
+//
+// controller-runtime ignores the delay of a result that has an error, so its backoff could close a window late.
 package requeue
 
 import (

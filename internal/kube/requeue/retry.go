@@ -30,8 +30,7 @@ import (
 type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // Build builds a controller whose backoff never delays a deadline. If r returns both an error and a RequeueAfter,
-// it is retried after the backoff or after that delay, whichever is shorter. controller-runtime would ignore
-// the delay.
+// it is retried after the backoff or after that delay, whichever is shorter.
 func Build(b *builder.Builder, r reconcile.Reconciler) (controller.Controller, error) {
 	wrapped := &deadlineKeeper{next: r}
 	return b.WatchesRawSource(source.Func(func(_ context.Context, q queue) error {

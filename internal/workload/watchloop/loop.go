@@ -15,6 +15,9 @@ limitations under the License.
 */
 
 // Package watchloop keeps a cache current with few requests, even behind a proxy that loses watches.
+//
+// client-go's reflector trusts a watch for as long as it stays open. Neither TCP keep-alives nor HTTP/2 pings find a watch that
+// a proxy has lost, so a gate would decide from outdated Pods.
 package watchloop
 
 import (
@@ -110,9 +113,8 @@ type Source interface {
 
 // Run runs [Loop] with long watches until ctx is done. Each call of onFailure is followed by a list.
 //
-// A watch lasts 5 to 10 minutes, as in client-go, and the next one resumes at its last version. Unlike client-go's
-// reflector, the loop does not trust a watch that has been silent for [MaxSilence], because neither TCP keep-alives nor
-// HTTP/2 pings find a watch that a proxy has lost.
+// A watch lasts 5 to 10 minutes, as in client-go, and the next one resumes at its last version. The loop does not trust a
+// watch that has been silent for [MaxSilence].
 //
 // One silent or broken watch proves no fault. An API server sends no bookmarks unless etcd reports progress, and many
 // proxies close idle requests. The loop therefore resumes with a short watch, whose end must arrive. It lists the
