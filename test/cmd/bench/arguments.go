@@ -18,7 +18,6 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"time"
@@ -26,36 +25,14 @@ import (
 	"github.com/spf13/pflag"
 )
 
-// replacements maps each deprecated name to the nearest benchmark.
-var replacements = map[string]string{
-	"gate-clusters": "fleet",
-	"gates":         "fleet",
-	"guard":         "nodes",
-	"manypools":     "manyselector",
-	"manyspread":    "fleet",
-	"open":          "machine-cost",
-	"pools":         "selector",
-	"ready":         "taints",
-	"shared":        "machine-cost",
-	"silent":        "machine-cost",
-	"spread":        "fleet",
-	"webhook":       "machine-cost",
-	"windows":       "machine-cost",
-}
-
 // parseArguments returns the benchmarks that the command line selects, with their sizes.
-func parseArguments(arguments []string, warnings io.Writer) ([]benchmark, error) {
+func parseArguments(arguments []string) ([]benchmark, error) {
 	flags := newFlagSet()
-	flags.SetOutput(warnings)
 	sizes := map[string]*int{}
 	var names []string
 	for _, b := range benchmarks {
 		names = append(names, b.name)
 		sizes[b.name] = flags.Int(b.name, b.size, b.description+": number of "+b.unit)
-	}
-	for name, replacement := range replacements {
-		sizes[name] = flags.Int(name, 0, "")
-		_ = flags.MarkDeprecated(name, "use --"+replacement) // This cannot fail, because the flag exists.
 	}
 	if err := flags.Parse(arguments); err != nil {
 		return nil, err
@@ -65,29 +42,16 @@ func parseArguments(arguments []string, warnings io.Writer) ([]benchmark, error)
 	if flags.NArg() > 0 {
 		selected = flags.Args()
 	}
-	wanted := map[string]int{}
 	for _, name := range selected {
-		if slices.Contains(names, name) {
-			wanted[name] = *sizes[name]
-			continue
-		}
-		replacement, isDeprecated := replacements[name]
-		if !isDeprecated {
+		if !slices.Contains(names, name) {
 			return nil, fmt.Errorf("unknown benchmark %q; choose from %s", name, strings.Join(names, ", "))
 		}
-		fmt.Fprintf(warnings, "Benchmark %s has been deprecated, running %s instead\n", name, replacement)
-		size := *sizes[replacement]
-		if flags.Changed(name) {
-			// The two flags can count different things, so a deprecated flag may only reduce the size.
-			size = min(size, *sizes[name])
-		}
-		wanted[replacement] = max(wanted[replacement], size)
 	}
 
 	var chosen []benchmark
 	for _, b := range benchmarks {
-		b.size = wanted[b.name]
-		if b.size > 0 {
+		b.size = *sizes[b.name]
+		if b.size > 0 && slices.Contains(selected, b.name) {
 			chosen = append(chosen, b)
 		}
 	}

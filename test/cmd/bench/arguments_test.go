@@ -18,42 +18,29 @@ package main
 
 import (
 	"fmt"
-	"io"
 	"strings"
 	"testing"
 
 	. "github.com/onsi/gomega"
 )
 
-func TestParseArgumentsRunsABenchmarkForEachReleasedName(t *testing.T) {
-	const released = `bookings clusters empty-fleet fleet gate-clusters gate-reboots gates guard machine-cost manypools
-		manyselector manyspread metrics nodes open pool-cost pools ready reboots schedule selector shared silent spread
-		starts status taints webhook windows`
-	g := NewWithT(t)
-	for name := range strings.FieldsSeq(released) {
-		var warnings strings.Builder
-		chosen, err := parseArguments([]string{name, "--" + name + "=3"}, &warnings)
-		g.Expect(err).NotTo(HaveOccurred())
-		g.Expect(chosen).To(HaveLen(1), name)
-		g.Expect(chosen[0].size).To(Equal(3), name)
-		if chosen[0].name != name {
-			g.Expect(warnings.String()).To(ContainSubstring("%s has been deprecated, running %s", name, chosen[0].name))
-		}
-	}
-}
-
-func TestParseArgumentsLetsADeprecatedFlagOnlyShortenItsOwnRun(t *testing.T) {
+func TestParseArgumentsSelectsBenchmarksWithTheirSizes(t *testing.T) {
 	g := NewWithT(t)
 	for arguments, want := range map[string]string{
-		"gates --gates=5000":               "fleet=100",
-		"windows open":                     "machine-cost=200",
-		"machine-cost windows --windows=0": "machine-cost=200",
-		"taints windows --windows=0":       "taints=60",
+		"fleet":                  "fleet=100",
+		"fleet fleet --fleet=3":  "fleet=3",
+		"taints --fleet=3":       "taints=60",
+		"taints fleet --fleet=0": "taints=60",
 	} {
-		chosen, err := parseArguments(strings.Fields(arguments), io.Discard)
+		chosen, err := parseArguments(strings.Fields(arguments))
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(chosen).To(HaveLen(1), arguments)
 		g.Expect(fmt.Sprintf("%s=%d", chosen[0].name, chosen[0].size)).To(Equal(want), arguments)
 	}
-	g.Expect(parseArguments([]string{"--windows=0"}, io.Discard)).To(HaveLen(len(benchmarks)))
+	g.Expect(parseArguments([]string{"--fleet=0"})).To(HaveLen(len(benchmarks) - 1))
+}
+
+func TestParseArgumentsListsTheBenchmarksForAnUnknownName(t *testing.T) {
+	_, err := parseArguments([]string{"flet"})
+	NewWithT(t).Expect(err).To(MatchError(MatchRegexp(`unknown benchmark "flet"; choose from .*fleet`)))
 }

@@ -75,7 +75,7 @@ var benchmarks = []benchmark{
 const timeout = time.Hour
 
 func main() {
-	chosen, err := parseArguments(os.Args[1:], os.Stderr)
+	chosen, err := parseArguments(os.Args[1:])
 	if errors.Is(err, pflag.ErrHelp) {
 		return
 	}
