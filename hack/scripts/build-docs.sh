@@ -28,8 +28,7 @@ summary() {
 require mdbook 0.5.2
 require lychee 0.23.0
 
-# Earlier versions built the site in bin/docs, where the go command finds its Go files.
-rm -rf "$book" bin/docs
+rm -rf "$book"
 mkdir -p "$book/src"
 cp hack/book/* "$book"
 summary > "$book/src/SUMMARY.md"
@@ -38,10 +37,6 @@ mapfile -t pages < <(find README.md CHANGELOG.md CONTRIBUTING.md SECURITY.md doc
 echo "checking the contents and the links of ${#pages[@]} pages"
 status=0
 for page in "${pages[@]}"; do
-  # A page with a redirect exists only for links to GitHub.
-  if grep -qF "\"/${page%.md}.html\" =" "$book/book.toml"; then
-    continue
-  fi
   chapter=${page/%README.md/index.md}
   if ! grep -qF "]($chapter)" "$book/src/SUMMARY.md"; then
     echo "$page is missing from the contents. Add a list item for it to $contents." >&2
@@ -68,7 +63,7 @@ done
 echo "building the site with $(mdbook --version)"
 mdbook build "$book"
 
-echo "checking the links and redirects of the site"
+echo "checking the links of the site"
 check_links --extensions html "$book/site"
 
 echo "Built ${#pages[@]} pages with no broken links. Open $book/site/index.html"
