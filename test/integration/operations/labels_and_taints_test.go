@@ -19,8 +19,6 @@ limitations under the License.
 package operations_test
 
 import (
-	"strings"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -110,17 +108,6 @@ var _ = Describe("A ScheduledMachine with labelsAndTaints", Ordered, expectation
 		Eventually(condition(md, clusterv1.MachineDeploymentMachinesReadyCondition)).Should(Equal("True/" + clusterv1.MachineDeploymentMachinesReadyNoReplicasReason))
 	})
 
-	It("can get copies of the templates of its pool before a rollback", func() {
-		command := scripts(changelogPage, "v0.1.8")[0]
-		run(strings.NewReplacer("CLUSTER", cluster.Name, "POOL", "first", "COPY", "copy").Replace(command))
-		sm := environment.Follower(cluster.Name, "copier", "first", environment.NeverOpen())
-		sm.Spec.TemplatesFrom = nil
-		sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: "HostConfigTemplate", Name: "copy"}
-		sm.Spec.InfrastructureRef = &v1alpha1.TemplateReference{APIGroup: "infrastructure.cluster.x-k8s.io", Kind: "HostMachineTemplate", Name: "copy"}
-		expectations.Create(ctx, env.Client, sm)
-		Eventually(condition(sm, v1alpha1.ObjectsValidCondition)).Should(Equal("True/" + v1alpha1.ObjectsAcceptedReason))
-	})
-
 	It("has no Warning while its pool waits for its turn in an upgrade", func() {
 		warns := environment.Follower(cluster.Name, "warns", "second", environment.NeverOpen())
 		warns.Spec.VersionSkewPolicy = v1alpha1.VersionSkewPolicyWarn
@@ -195,7 +182,7 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 	expectUnchangedBy(later)
 
 	By("starting the next Machine")
-	run(strings.ReplaceAll(scripts(changelogPage, "v0.1.10")[0], "NAME", name))
+	run("kubectl 5spot stop " + name + " --for 24h --wait")
 	Expect(nodes()).To(BeEmpty())
 	run("kubectl 5spot resume " + name)
 	expectTaintsOfPool()

@@ -41,9 +41,8 @@ import (
 )
 
 const (
-	upgradePage   = "operations/upgrade.md"
-	changelogPage = "../CHANGELOG.md"
-	backupPage    = "operations/backup.md"
+	upgradePage = "operations/upgrade.md"
+	backupPage  = "operations/backup.md"
 )
 
 const gatePolicy = "caap5spot-system-nodegate-authorization"
@@ -250,7 +249,7 @@ var _ = Describe("A fleet that the latest release created", Ordered, func() {
 		machine := expectations.Get(ctx, env.Client, machineNamed(f.desk.Name))(Default)
 		kept := machine.UID
 		Eventually(outputOf).WithArguments("kubectl get namespace --ignore-not-found " + config.Namespace).Should(BeEmpty())
-		follow("clusterctl init --addon 5spot:" + earlier)
+		follow("clusterctl init --addon 5spot:" + later)
 		runManager(later)
 		desk := environment.ScheduledMachine(clusterName, f.desk.Name, environment.Taints(declaredTaint))
 		Eventually(func() error { return env.Client.Create(ctx, desk) }).Should(Succeed())

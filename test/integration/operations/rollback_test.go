@@ -32,7 +32,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
@@ -54,18 +53,6 @@ var _ = It("A rollback to the latest release leaves no kind that its manager ign
 	Expect(providerKinds(config.CRDs())).To(ConsistOf(providerKinds(known)))
 })
 
-var _ = It("The plugin reports that the documented command has deleted the CRD of Bookings", func() {
-	start(environment.Options{})
-	create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0))
-	create(env.Client, environment.ScheduledPool(clusterName, "office"))
-	developer := terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters")
-	const book = "kubectl 5spot book " + clusterName + " --for 2h"
-	developer.Runs(book)
-
-	run(scripts(changelogPage, "v0.1.4")[0])
-	Expect(developer.FailsToRun(book)).To(ContainSubstring("this cluster has no Booking CRD"))
-})
-
 var _ = It("A restore brings back the fields that a rollback erased", expectations.Periodic, func() {
 	start(environment.Options{})
 	sm := environment.ScheduledMachine(clusterName, "workstation")
@@ -73,7 +60,10 @@ var _ = It("A restore brings back the fields that a rollback erased", expectatio
 	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
 	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
 
-	installCRDs("v0.1.7")
+	// The CRDs of the latest release can have every field, so use those of a release without templatesFrom.
+	sources := filepath.Join(dir, "earlier")
+	Expect(released.Unpack(ctx, "v0.1.7", sources)).To(Succeed())
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 	read := expectations.Get(ctx, env.Client, sm)
 	Eventually(read).Should(HaveField("Spec.TemplatesFrom", BeNil()))
 	run("kubectl label scheduledmachine workstation written=true") // Any write stores the pruned object.

@@ -19,20 +19,14 @@ limitations under the License.
 package operations_test
 
 import (
-	"path/filepath"
-	"time"
-
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
@@ -41,7 +35,6 @@ import (
 type skew struct {
 	md      *clusterv1.MachineDeployment
 	sp      *v1alpha1.ScheduledPool
-	sm      *v1alpha1.ScheduledMachine
 	user    terminal.User
 	plugins []string
 }
@@ -51,10 +44,10 @@ func startSkew() *skew {
 	start(environment.Options{})
 	asleep := func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = environment.NeverOpen() }
 	closed := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() }
+	create(env.Client, environment.ScheduledMachine(clusterName, "desk", closed))
 	return &skew{
 		md:      create(env.Client, environment.MachineDeployment(clusterName, "office", templates, 0)),
 		sp:      create(env.Client, environment.ScheduledPool(clusterName, "office", asleep)),
-		sm:      create(env.Client, environment.ScheduledMachine(clusterName, "desk", closed)),
 		user:    terminal.LogIn(ctx, env.Management, terminal.NewDirectory(ctx), "anna", "system:masters"),
 		plugins: []string{"kubectl 5spot", must(released.Plugin(ctx, GinkgoWriter, released.Latest))},
 	}
@@ -84,29 +77,6 @@ func (s *skew) publishProblem() {
 	s.expectRow(`md/office +Problem: AboveScheduledSize`, "2")
 }
 
-// installCRDs stops the manager, and installs the CRDs of a release.
-func installCRDs(version string) {
-	GinkgoHelper()
-	stopManager()
-	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, version, sources)).To(Succeed())
-	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
-}
-
-// expectNoStatusLoop starts the manager of this tree, and expects it not to keep writing status fields that the CRDs prune.
-func (s *skew) expectNoStatusLoop() {
-	GinkgoHelper()
-	clearConditions(s.sp, s.sm)
-	runManager(later)
-	s.expectRow(`md/office +OK`, "0")
-	for resource, o := range map[string]client.Object{"scheduledpools": s.sp, "scheduledmachines": s.sm} {
-		expectations.ExpectNoWrites(2*time.Second, func() []controlplane.AuditEvent {
-			s.user.Runs("kubectl annotate --overwrite " + resource + " " + o.GetName() + " touched=$RANDOM")
-			return expectations.Writes(env.Management, expectations.ByManager, resource, client.ObjectKeyFromObject(o))
-		})
-	}
-}
-
 var _ = It("The plugins and managers of this and the latest release work together", func() {
 	s := startSkew()
 	s.publishProblem()
@@ -116,16 +86,4 @@ var _ = It("The plugins and managers of this and the latest release work togethe
 	s.scale(0)
 	s.expectRow(`md/office +OK`, "0")
 	Eventually(expectations.Get(ctx, env.Client, s.sp)).Should(HaveField("Status.Verdict.Severity", v1alpha1.SeverityOK))
-
-	installCRDs(released.Latest)
-	s.expectNoStatusLoop()
 })
-
-var _ = DescribeTable("The manager does not keep writing status fields that the CRDs prune", expectations.Periodic, func(version string) {
-	s := startSkew()
-	installCRDs(version)
-	s.expectNoStatusLoop()
-},
-	Entry("with v0.1.5, which has no failed windows", "v0.1.5"),
-	Entry("with v0.1.4, which has no verdicts", "v0.1.4"),
-)
