@@ -34,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 // readMark is the annotation of a ScheduledMachine that a markingReader has read.
@@ -77,7 +76,7 @@ func runWithOwnReader(ctx context.Context, cfg *rest.Config) error {
 }
 
 var _ = It("The read before a deletion uses the API reader of the program's manager", func() {
-	startProgram("own-reader", released.Latest)
+	startProgram("own-reader")
 	sm := expectTaintedMachine("own-reader")
 	expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) {
 		delete(sm.Annotations, readMark)

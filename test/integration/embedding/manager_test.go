@@ -76,9 +76,7 @@ func reportState(resource, state string) OmegaMatcher {
 }
 
 var _ = Describe("The manager", func() {
-	BeforeEach(func() { installCRDs(thisTree) })
-
-	It("runs the features that the ClusterRole of an earlier release allows, and keeps a saved size until it may read ScheduledPools", func() {
+	It("runs the features that its ClusterRole allows, and keeps a saved size until it may read ScheduledPools", func() {
 		first := startManager(nil)
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "hibernated", className, 1))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name), func(sp *v1alpha1.ScheduledPool) {
@@ -88,7 +86,7 @@ var _ = Describe("The manager", func() {
 		Eventually(size).Should(Equal("0"))
 		Expect(first.Stop()).To(Succeed())
 
-		m := startManager(grant("no-pools", "v0.1.1"))
+		m := startManager(grant("no-pools", "scheduledpools"))
 		Eventually(m.readiness).Should(Equal("ok"))
 		Eventually(m.metrics).Should(reportState("scheduledpools.5spot.finos.org", "Forbidden"))
 		const remedy = "grant the manager get, list and watch on scheduledpools.5spot.finos.org"
@@ -96,7 +94,7 @@ var _ = Describe("The manager", func() {
 		shared := expectations.Create(ctx, env.Client, &v1alpha1.SharedSchedule{
 			ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "always"}, Spec: environment.AlwaysOpen(),
 		})
-		expectTaintedMachine("earlier-role", func(sm *v1alpha1.ScheduledMachine) {
+		expectTaintedMachine("limited-role", func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: shared.Name}}
 		})
 		Eventually(expectations.Get(ctx, env.Client, shared)).Should(HaveField("Status.Users", HaveValue(BeEquivalentTo(1))))
@@ -104,7 +102,7 @@ var _ = Describe("The manager", func() {
 		Expect(size(Default)).To(Equal("0"))
 
 		By("granting the permission, without a restart")
-		grant("no-pools", thisTree)
+		grant("no-pools")
 		Eventually(expectations.Condition(ctx, env.Client, md, pool.ReplicasScheduledCondition)).Should(Equal("True/OutOfWindow"))
 		Eventually(m.metrics).ShouldNot(ContainSubstring(`state="Forbidden"`))
 		expectations.Delete(ctx, env.Client, sp)
@@ -118,20 +116,20 @@ var _ = Describe("The manager", func() {
 		override := expectations.Create(ctx, env.Client, environment.Override(sm, v1alpha1.OverrideStarted, time.Now().Add(time.Hour)))
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 
-		startManager(grant("no-overrides", "v0.1.0"))
+		startManager(grant("no-overrides", "scheduleoverrides"))
 		Eventually(ready(sm)).Should(Equal("False/ScheduleNotFound"))
 		Expect(conditions.GetMessage(sm, v1alpha1.ReadyCondition)).To(ContainSubstring("ScheduleOverrides cannot be read"))
 		Expect(expectations.Writes(env.Management, expectations.ByManager, "machines", client.ObjectKeyFromObject(sm))).NotTo(ContainElement(HaveField("Verb", "delete")))
 
 		By("granting the permission when no override is left to trigger a reconcile")
 		expectations.Delete(ctx, env.Client, override)
-		grant("no-overrides", thisTree)
+		grant("no-overrides")
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 	})
 
 	It("starts but does not stop Machines while it may not read Bookings", func() {
 		const remedy = "grant the manager get, list and watch on bookings.5spot.finos.org"
-		startManager(grant("no-bookings", "v0.1.3"))
+		startManager(grant("no-bookings", "bookings"))
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(clusterName, "maybe-booked", className, 0))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(clusterName, md.Name))
 		sm := expectTaintedMachine("maybe-booked")
@@ -145,7 +143,7 @@ var _ = Describe("The manager", func() {
 		Expect(sm.Status.MachineRef).NotTo(BeNil())
 		Expect(size(Default)).To(Equal("2"))
 
-		grant("no-bookings", thisTree)
+		grant("no-bookings")
 		Eventually(size).Should(Equal("0"))
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)
 	})

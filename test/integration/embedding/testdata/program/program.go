@@ -14,11 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package v014 embeds the controllers with the API of v0.1.4 and v0.1.5. Only change it for an intended breaking change.
-package v014
+// Package program embeds the controllers with the API of the latest release. Only change it for an intended break.
+package program
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -39,7 +40,10 @@ func Run(ctx context.Context, cfg *rest.Config) error {
 	if err != nil {
 		return err
 	}
-	settings := controllers.Options{Name: "mine", NodeTaintsConcurrency: 10, Metrics: metrics.Registry, PoolSettlingTime: new(2 * time.Minute)}
+	settings := controllers.Options{
+		Name: "mine", NodeTaintsConcurrency: 10, Metrics: metrics.Registry, PoolSettlingTime: new(2 * time.Minute),
+		AetherImageDigests: map[string]string{"aether-agent": "sha256:" + strings.Repeat("0", 64)},
+	}
 	if err := controllers.Setup(ctx, mgr, settings); err != nil {
 		return err
 	}
