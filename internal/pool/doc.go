@@ -26,7 +26,7 @@ limitations under the License.
 //   - report computes the status of a ScheduledPool from the decision and the Nodes.
 //   - targets finds what a Booking applies to, and templates what a ScheduledMachine takes from a pool.
 //
-// The controllers in controllers/scheduledpool/internal do all writes. Only scaling writes the size, and its package
+// The controllers in controllers/scheduledpool do all writes. Only scaling writes the size, and its package
 // risks has the warnings about a pool's configuration.
 //
 // # In-memory state
