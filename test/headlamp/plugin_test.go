@@ -83,7 +83,7 @@ var _ = Describe("The Headlamp plugin", Ordered, ContinueOnFailure, func() {
 		Eventually(own.text).Should(MatchRegexp("Awake, 2 of 2 Nodes OK 0 Nodes .* developer, until .* are usable"))
 		Expect(ownBookings()).To(ConsistOf(HaveField("ClusterName", "dev-1")))
 		Expect(body.text()).NotTo(ContainSubstring("Cannot"), "the Role allows all lists and watches")
-		Expect(body.text()).NotTo(ContainSubstring("older than this plugin"), "the checksums of the verdicts match")
+		Expect(body.text()).NotTo(ContainSubstring("no current verdict"), "the checksums of the verdicts match")
 	})
 
 	It("does not let the user wake another Cluster, or cancel another user's Booking", func() {

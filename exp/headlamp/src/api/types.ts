@@ -64,7 +64,6 @@ export interface Outcome {
   wantedNodes?: number;
   missingNodes?: Deviation;
   unwantedHosts?: Deviation;
-  nodeLost?: boolean;
 }
 
 interface Variable {
@@ -112,9 +111,7 @@ export interface PoolReport extends Sizes {
   kind: PoolKind;
   wantedNodes: number;
   readyNodes: number;
-  nodesWithoutMachine?: number;
   nextChange?: string;
-  ready: ConditionStatus;
   reason: string;
   message?: string;
   outcome?: Outcome;

@@ -461,13 +461,18 @@ describe('ClustersPage', () => {
         clusterStatuses: [{ name: 'dev', gatedNodes: 1, verdict: { severity: 'Progressing' } }],
       }),
     ];
+    const installation = object(
+      'dev',
+      { clusterName: 'dev', addonName: 'mesh' },
+      { agents: { ready: 1, desired: 2 } },
+      condition('Ready', 'False', 'NotReady')
+    );
     server.items.AetherInstallation = [
-      object(
-        'dev',
-        { clusterName: 'dev', addonName: 'mesh' },
-        { agents: { ready: 1, desired: 2 } },
-        condition('Ready', 'False', 'NotReady', 'An agent is down')
-      ),
+      publish(installation, {
+        severity: 'Warning',
+        reason: 'NotReady',
+        message: 'An agent is down',
+      }),
     ];
     await open();
     await click('dev');

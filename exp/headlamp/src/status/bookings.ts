@@ -1,6 +1,6 @@
 import type { Booking, Verdict } from '../api/types';
 import { announcedChanges, type Context, publishedVerdict, readStatus } from './current';
-import { conditionOf, healthy } from './verdict';
+import { conditionOf } from './verdict';
 
 export interface BookingView {
   kind: 'Booking';
@@ -16,19 +16,10 @@ export function hasEnded(booking: Booking, now: number): boolean {
 export function viewBooking(booking: Booking, context: Context): BookingView {
   const ready = conditionOf(booking, 'Ready');
   const nextChange = ready?.reason === 'Upcoming' ? booking.spec.from : undefined;
-  const published = publishedVerdict(booking) ?? fromReady(booking);
+  const published = publishedVerdict(booking);
   // Even the message of a Ready Booking can matter, for example during a shutdown notice.
-  const complete = { ...published, message: published.message ?? ready?.message };
+  const complete = published && { ...published, message: published.message ?? ready?.message };
   const owed = announcedChanges({ nextChange }, context.now);
   const { verdict } = readStatus(booking, complete, context, owed);
   return { kind: 'Booking', name: booking.metadata.name, booking, verdict };
-}
-
-/** Reads the status of a manager that publishes no verdicts. */
-function fromReady(booking: Booking): Verdict {
-  const { status, reason } = conditionOf(booking, 'Ready') ?? {};
-  if (status !== 'False' || reason === 'Upcoming') {
-    return { ...healthy, reason };
-  }
-  return { severity: reason === 'Starting' ? 'Progressing' : 'Warning', reason };
 }

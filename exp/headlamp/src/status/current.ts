@@ -2,7 +2,6 @@
 
 import { max, minBy } from 'lodash';
 import type { Cluster, Condition, Outcome, Resource, Verdict } from '../api/types';
-import { fromConditions } from './fallback';
 import { conditionOf, worst } from './verdict';
 
 /** Allows for the manager's delay in a large fleet, and for the viewer's clock. */
@@ -37,7 +36,7 @@ export function checksumOf(conditions: Condition[]): string {
   return hash.toString(16).padStart(8, '0');
 }
 
-/** Returns undefined if an earlier manager wrote the status. Its sizes must then be ignored too. */
+/** Returns undefined if the verdict is missing or outdated. The sizes must then be ignored too. */
 export function publishedVerdict({ status }: Resource): Verdict | undefined {
   const isPublished = status?.verdict?.basis === checksumOf(status?.conditions ?? []);
   return isPublished ? status.verdict : undefined;
@@ -90,16 +89,16 @@ export function overdueProgress(
   if (!ready || hasDeadline || mayLast) {
     return [];
   }
-  const { severity } = publishedVerdict(schedule) ?? fromConditions(schedule);
-  return severity === 'Progressing' ? dueAfter(ready.lastTransitionTime, progressLimitMs, now) : [];
+  const isProgressing = publishedVerdict(schedule)?.severity === 'Progressing';
+  return isProgressing ? dueAfter(ready.lastTransitionTime, progressLimitMs, now) : [];
 }
 
-export function outOfDate(message: string): Reading {
+function outOfDate(message: string): Reading {
   return { verdict: { severity: 'Unknown', reason: 'StatusOutOfDate', message }, isCurrent: false };
 }
 
 /** Qualifies a verdict during the allowance, and replaces it afterwards. */
-export function awaitUpdate(verdict: Verdict, due: Due, now: number): Reading {
+export function awaitUpdate(verdict: Verdict | undefined, due: Due, now: number): Reading {
   if (now - due.since > allowanceMs) {
     return outOfDate(`${due.message} Check that the manager is running.`);
   }
@@ -111,10 +110,13 @@ export function awaitUpdate(verdict: Verdict, due: Due, now: number): Reading {
   return { verdict: worst([pending, verdict]), isCurrent: true };
 }
 
-/** Returns the verdict on an object, unless the manager is behind with its spec or with `owed`. */
+/**
+ * Returns the verdict on an object, unless the manager is behind with its spec or with `owed`.
+ * A status without a verdict is out of date.
+ */
 export function readStatus(
   object: Resource,
-  verdict: Verdict,
+  verdict: Verdict | undefined,
   { now, cluster }: Context,
   owed: Due[] = []
 ): Reading {
@@ -125,6 +127,12 @@ export function readStatus(
       verdict: { severity: 'Warning', reason: 'StatusOutOfDate', message },
       isCurrent: false,
     };
+  }
+  if (!verdict) {
+    const isNew = edit && !conditionOf(object, 'Ready');
+    return isNew
+      ? awaitUpdate(undefined, edit, now)
+      : outOfDate('The status has no current verdict. Upgrade the provider and its CRDs.');
   }
   const due = minBy([edit, ...(isFrozen(object) ? [] : owed)], each => each?.since);
   return due ? awaitUpdate(verdict, due, now) : { verdict, isCurrent: true };

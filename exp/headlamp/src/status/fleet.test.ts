@@ -1,13 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type {
-  Condition,
-  NodeGate,
-  Outcome,
-  PoolReport,
-  Resource,
-  ScheduledPool,
-  Verdict,
-} from '../api/types';
+import type { Condition, NodeGate, Outcome, PoolReport, Resource, Verdict } from '../api/types';
 import {
   asleep,
   awake,
@@ -35,7 +27,6 @@ const minutesAgo = (minutes: number) => new Date(now - minutes * 60_000).toISOSt
 const starting: Partial<PoolReport> = {
   wantedNodes: 2,
   size: '2',
-  ready: 'False',
   reason: 'ScalingUp',
   verdict: { severity: 'Progressing', reason: 'ScalingUp' },
 };
@@ -161,13 +152,10 @@ describe('viewFleet', () => {
     ]);
   });
 
-  it.each([
-    ['its verdict', (addon: Resource) => publish(addon, problem('InvalidSelector'))],
-    ['Stalled', (addon: Resource) => addon],
-  ])('reports the problem of an AetherAddon by %s', (_, write) => {
+  it('reports the problem of an AetherAddon', () => {
     const ready = condition('Ready', 'False', 'InvalidSelector');
-    const addon = object('mesh', {}, {}, ready, { ...ready, type: 'Stalled', status: 'True' });
-    expect(view({ AetherAddon: [write(addon)] }).unassigned).toMatchObject([
+    const addon = publish(object('mesh', {}, {}, ready), problem('InvalidSelector'));
+    expect(view({ AetherAddon: [addon] }).unassigned).toMatchObject([
       { severity: 'Problem', message: 'AetherAddon team/mesh: InvalidSelector' },
     ]);
   });
@@ -323,80 +311,54 @@ describe('viewFleet while the manager is behind', () => {
   });
 });
 
-describe('viewFleet with an earlier manager', () => {
-  /** A rollback leaves the verdicts and sizes of the newer manager, which must be ignored. */
-  function rolledBack(report: Partial<PoolReport>, status: ScheduledPool['status'] = {}): Items {
-    const items = fleet({ dev: { ...report, verdict: problem('Obsolete') } }, status);
-    for (const schedule of items.ScheduledPool) {
-      schedule.status?.conditions?.push(condition('Stalled', 'True', 'ReplicasPinned'));
-    }
-    return items;
+describe('viewFleet without a current verdict', () => {
+  const outOfDate = {
+    severity: 'Unknown',
+    reason: 'StatusOutOfDate',
+    message: expect.stringContaining('no current verdict'),
+  };
+
+  const overfull = { pools: 2, poolStatuses: [{ ...asleep, name: 'other' }] };
+
+  function withoutVerdict<T extends Resource>(base: T): T {
+    return { ...base, status: { ...base.status, verdict: undefined } };
   }
-  const missing = { count: 2, deadline: morning };
 
-  it.each<[string, Partial<PoolReport>]>([
-    ['Asleep, OK, AtDesiredSize', { size: '5' }],
-    ['Starting, Progressing, ScalingUp', { ...starting, outcome: { missingNodes: missing } }],
-    [
-      'Not ready, Problem, ScalingUp',
-      { ...starting, outcome: { missingNodes: { ...missing, overdue: true } } },
-    ],
-    ['Asleep, Problem, ReplicasPinned', { ready: 'False', reason: 'ReplicasPinned' }],
-    ['Awake, Problem, AboveScheduledSize', { readyNodes: 3, reason: 'AboveScheduledSize' }],
-    [
-      'Stopping, Progressing, ScalingDown',
-      { readyNodes: 2, reason: 'ScalingDown', outcome: { unwantedHosts: missing } },
-    ],
-    ['Asleep, Progressing, ScalingPending', { ready: 'Unknown', reason: 'ScalingPending' }],
-    ['Asleep, Warning, ScalingBlocked', { ready: 'False', reason: 'ScalingBlocked' }],
-    ['Asleep, Unknown, ClusterUnreachable', { ready: 'Unknown', reason: 'ClusterUnreachable' }],
-  ])('shows a pool as %s', (expected, report) => {
-    expect(summaries(rolledBack(report))).toEqual([expected]);
-  });
+  function withOtherConditions<T extends Resource>(base: T): T {
+    const conditions = [condition('Ready', 'False', 'Changed')];
+    return { ...base, status: { ...base.status, conditions } };
+  }
 
-  it.each([
-    ['ExceptionsRunningOut', 'Warning'],
-    ['ExceptionsExpired', 'Problem'],
-  ])('shows a pool with %s as %s', (reason, severity) => {
-    const conditions = [
-      condition('Ready', 'True', 'AtDesiredSize'),
-      condition('ExceptionsCurrent', 'False', reason),
-    ];
-    expect(summaries(rolledBack({}, { conditions }))).toEqual([`Asleep, ${severity}, ${reason}`]);
-  });
+  describe.each([
+    ['is missing', withoutVerdict],
+    ['has another basis', withOtherConditions],
+  ])('if the verdict %s', (_, spoil) => {
+    const ready = condition('Ready', 'True', 'Available');
+    const installation = publish(object('dev', { clusterName: 'dev', addonName: 'a' }, {}, ready));
+    const ScheduledPool = fleet().ScheduledPool.map(spoil);
 
-  it('shows the fault of a pool as a Problem if it stalls the ScheduledPool', () => {
-    const fault = condition('ReplicasScheduled', 'False', 'ReplicasPinned');
-    const MachineDeployment = [object('dev', { clusterName: 'dev' }, {}, fault)];
-    expect(summaries({ ...rolledBack({}), MachineDeployment })).toEqual([
-      'Asleep, Problem, ReplicasPinned',
-    ]);
-  });
+    it.each<[string, Items]>([
+      ['a pool', { ScheduledPool }],
+      ['a pool that the status omits', { ScheduledPool: [spoil(nightly(overfull))] }],
+      ['a ScheduledMachine', { ScheduledMachine: [spoil(gpu())] }],
+      ['a Booking', { Booking: [spoil(booking({}))] }],
+      ['a NodeGate', { NodeGate: [spoil(gatedSince(justNow, problem('Obsolete')))] }],
+      ['an AetherInstallation', { AetherInstallation: [spoil(installation)] }],
+    ])('shows %s as out of date', (_, items) => {
+      expect(view(items).rows).toMatchObject([{ verdict: outOfDate }]);
+    });
 
-  const running = condition('Ready', 'True', 'Running');
-  const cordoned = condition('NodeCordoned', 'True', 'NodeCordoned');
-  const conflict = condition('TaintOwnershipConflict', 'True', 'TaintOwnershipConflict');
+    it('shows an AetherAddon as out of date', () => {
+      const AetherAddon = [spoil(publish(object('mesh', {}, {}, ready)))];
+      expect(view({ AetherAddon }).unassigned).toMatchObject([outOfDate]);
+    });
 
-  it.each<[string, Outcome, Condition[]]>([
-    ['Awake, OK', {}, [running]],
-    ['Starting, Progressing', { missingNodes: missing }, [condition('Ready', 'True', 'Starting')]],
-    ['Not ready, Warning', {}, [running, cordoned]],
-    ['Not ready, Problem', {}, [running, cordoned, conflict, { ...conflict, type: 'Stalled' }]],
-  ])('shows a ScheduledMachine as %s', (expected, outcome, conditions) => {
-    const status = { outcome: { wantedNodes: 1, ...outcome } };
-    const ScheduledMachine = [object('gpu', { clusterName: 'dev' }, status, ...conditions)];
-    expect(summaries({ ScheduledMachine, MachineDeployment: [] })).toEqual([
-      expect.stringContaining(expected),
-    ]);
-  });
-
-  it.each([
-    [9, 'Progressing'],
-    [12, 'Problem'],
-  ])('shows a Node that has been gated for %i minutes as %s', (minutes, severity) => {
-    const earlier = gatedSince(minutesAgo(minutes), problem('Obsolete'));
-    delete earlier.status?.verdict;
-    expect(summaries({ NodeGate: [earlier] })).toEqual([`Asleep, ${severity}, Gated`]);
+    it('shows neither the state nor the sizes of a pool', () => {
+      const pools = view({ ScheduledPool }).rows.flatMap(row => row.pools);
+      expect(pools).toMatchObject([{ state: 'Unknown' }]);
+      expect(nextChangeOf(pools)).toBeUndefined();
+      expect(pools[0]?.reports[0]?.bookedSize).toBeUndefined();
+    });
   });
 
   it('ignores the verdict on an earlier generation of a pool', () => {
@@ -409,26 +371,5 @@ describe('viewFleet with an earlier manager', () => {
   it("warns of a fault in a pool's conditions", () => {
     const risk = condition('ScheduleAtRisk', 'True', 'PoolTemplateMissing');
     expect(summaries(withVariable(0, risk))).toEqual(['Asleep, Warning, PoolTemplateMissing']);
-  });
-
-  it('shows the time of the next change without a size, and asks for an upgrade', () => {
-    const { rows, limitations } = view(rolledBack({}));
-    expect(nextChangeOf(rows.flatMap(row => row.pools))).toEqual({ time: morning });
-    expect(limitations).toEqual([expect.stringContaining('Upgrade the provider')]);
-  });
-
-  it('distrusts reports that contradict the totals', () => {
-    expect(summaries(rolledBack({}, { pools: 1, readyNodes: 3 }))).toEqual([
-      'Unknown, Unknown, StatusOutOfDate',
-    ]);
-  });
-
-  it.each([
-    ['Upcoming', 'OK'],
-    ['Starting', 'Progressing'],
-    ['OverriddenOff', 'Warning'],
-  ])('shows a Booking that is %s as %s', (reason, severity) => {
-    const Booking = [booking({}, condition('Ready', 'False', reason))];
-    expect(view({ Booking }).rows).toMatchObject([{ verdict: { severity } }]);
   });
 });

@@ -13,7 +13,6 @@ import type { ListFailure, Lists } from '../api/useLists';
 import { type BookingView, hasEnded, viewBooking } from './bookings';
 import { type Total, totalOf } from './capacity';
 import { announcedChanges, type Context, publishedVerdict, readStatus } from './current';
-import { fromConditions } from './fallback';
 import { type AetherView, type GateView, viewAether, viewGate } from './gates';
 import { type MachineView, viewMachine } from './machines';
 import { type PoolView, viewPool } from './pools';
@@ -73,19 +72,15 @@ export function viewFleet({ items, failures }: FleetLists, now: number): Fleet {
     schedule => !schedule.spec.clusterName && !schedule.status?.poolStatuses
   );
   const gates = items.NodeGate.filter(gate => !gate.status?.clusterStatuses);
-  // Without a verdict, an addon that waits for a sleeping Cluster would look like a fault.
-  const addons = items.AetherAddon.filter(
-    addon => publishedVerdict(addon) || conditionOf(addon, 'Stalled')?.status === 'True'
-  );
   const unassigned = [
     ...[...withoutCluster, ...overfull].map(each => viewWhole('ScheduledPool', each, { now })),
     ...gates.map(gate => viewWhole('NodeGate', gate, { now })),
-    ...addons.map(addon => viewWhole('AetherAddon', addon, { now })),
+    ...items.AetherAddon.map(addon => viewWhole('AetherAddon', addon, { now })),
   ];
   return {
     rows: urgentFirst(sortBy(rows, 'key')),
     unassigned: unassigned.filter(needsAttention),
-    limitations: [...overfull.map(describeOverflow), ...describeEarlierManager(items)],
+    limitations: overfull.map(describeOverflow),
   };
 }
 
@@ -97,17 +92,6 @@ function describeOverflow(schedule: ScheduledPool): string {
   const { namespace, name } = schedule.metadata;
   const count = unlistedPoolsOf(schedule);
   return `ScheduledPool ${namespace}/${name} has no room in its status for ${count} of its pools, so their rows show only Cluster API's counts and conditions. Split the ScheduledPool.`;
-}
-
-function describeEarlierManager({
-  ScheduledPool,
-  ScheduledMachine,
-}: FleetLists['items']): string[] {
-  const lacksVerdict = (object: Resource) =>
-    conditionOf(object, 'Ready') && !publishedVerdict(object);
-  const message =
-    'The manager is older than this plugin, so the page shows no sizes and can miss problems. Upgrade the provider and its CRDs.';
-  return [...ScheduledPool, ...ScheduledMachine].some(lacksVerdict) ? [message] : [];
 }
 
 function sortIntoClusters(items: FleetLists['items'], now: number): Members[] {
@@ -181,7 +165,7 @@ function viewWhole(
   context: Context
 ): Verdict {
   const name = `${object.metadata.namespace}/${object.metadata.name}`;
-  const reported = publishedVerdict(object) ?? fromConditions(object);
+  const reported = publishedVerdict(object);
   const owed = announcedChanges(object.status ?? {}, context.now);
   return withSubject({ kind, name, verdict: readStatus(object, reported, context, owed).verdict });
 }

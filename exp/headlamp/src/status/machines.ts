@@ -8,7 +8,6 @@ import {
   publishedVerdict,
   readStatus,
 } from './current';
-import { fromConditions } from './fallback';
 import { conditionOf } from './verdict';
 
 export interface MachineView extends Capacity {
@@ -18,15 +17,10 @@ export interface MachineView extends Capacity {
 export function viewMachine(machine: ScheduledMachine, context: Context): MachineView {
   const { outcome, nextChange, nextSize, override } = machine.status ?? {};
   const published = publishedVerdict(machine);
-  const { verdict, isCurrent } = readStatus(
-    machine,
-    published ?? fromConditions(machine, outcome),
-    context,
-    [
-      ...announcedChanges({ nextChange, outcome }, context.now),
-      ...overdueProgress(machine, context.now),
-    ]
-  );
+  const { verdict, isCurrent } = readStatus(machine, published, context, [
+    ...announcedChanges({ nextChange, outcome }, context.now),
+    ...overdueProgress(machine, context.now),
+  ]);
   const view: MachineView = {
     kind: 'ScheduledMachine',
     name: machine.metadata.name,
@@ -52,7 +46,7 @@ export function viewMachine(machine: ScheduledMachine, context: Context): Machin
     state: stateOf(nodes, wanted === 0, verdict),
     nodes,
     size: String(wanted),
-    nextSize: published && nextSize,
+    nextSize,
     nextSizeTime: nextChange,
   };
 }

@@ -15,7 +15,7 @@ import {
   publishedVerdict,
   readStatus,
 } from './current';
-import { fromConditions, fromFaults } from './fallback';
+import { fromFaults } from './faults';
 import { readReport, type Report } from './reports';
 import { variableOf } from './variables';
 import { conditionOf, healthy, needsAttention, withSubject, worst } from './verdict';
@@ -90,7 +90,7 @@ function fromReports(pool: Pool, first: Report, all: Report[], context: Context)
 function ownVerdict(pool: Pool): Verdict | undefined {
   const { reason, message = '', observedGeneration } = conditionOf(pool, 'ScheduleVerdict') ?? {};
   if (observedGeneration !== pool.metadata.generation) {
-    return undefined; // An earlier manager may have left the condition behind.
+    return undefined; // The condition describes an earlier spec.
   }
   const severity = severities.find(each => message.startsWith(`${each}:`) || message === each);
   return severity && { severity, reason, message: message.slice(`${severity}: `.length) };
@@ -100,10 +100,7 @@ function ownVerdict(pool: Pool): Verdict | undefined {
 function estimate(pool: Pool): Verdict {
   const { wanted, ready } = replicasOf(pool);
   const message = `${ready} of ${wanted} Nodes are Ready`;
-  return worst([
-    { severity: ready === wanted ? 'OK' : 'Progressing', message },
-    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk']),
-  ]);
+  return worst([{ severity: ready === wanted ? 'OK' : 'Progressing', message }, fromFaults(pool)]);
 }
 
 /** Describes a scheduled pool that the status of no ScheduledPool names. */
@@ -124,14 +121,14 @@ function withoutReport(pool: Pool, overfull: ScheduledPool[], context: Context):
   }
   const readings = overfull.map(schedule => {
     // The verdict on a ScheduledPool covers all its pools, so it can explain one that is not OK.
-    const whole = publishedVerdict(schedule) ?? fromConditions(schedule);
-    const isExplained = own.severity !== 'OK' && needsAttention(whole);
+    const whole = publishedVerdict(schedule);
+    const isExplained = whole && own.severity !== 'OK' && needsAttention(whole);
     const name = schedule.metadata.name;
     const cause = isExplained
       ? withSubject({ kind: 'ScheduledPool', name, verdict: whole })
       : healthy;
     const owed = announcedChanges(schedule.status ?? {}, context.now);
-    return readStatus(schedule, worst([own, cause]), context, owed);
+    return readStatus(schedule, whole && worst([own, cause]), context, owed);
   });
   return fromReplicas(pool, worst(readings.map(reading => reading.verdict)));
 }

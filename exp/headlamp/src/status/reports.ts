@@ -1,25 +1,20 @@
 import { pick, sumBy } from 'lodash';
-import type { Override, Pool, PoolKind, PoolReport, ScheduledPool, Verdict } from '../api/types';
+import type { Override, Pool, PoolKind, PoolReport, ScheduledPool } from '../api/types';
 import {
   announcedChanges,
   type Context,
   lastWrite,
-  outOfDate,
   overdueProgress,
   publishedVerdict,
   type Reading,
   readStatus,
 } from './current';
-import { fromFaults, fromReady } from './fallback';
-import { worst } from './verdict';
 
 /** The status of one pool, according to one of its ScheduledPools. */
 export interface Report extends PoolReport {
   key: string;
   schedule: ScheduledPool;
   override?: Override;
-  /** True if the manager has updated the totals of the ScheduledPool, but not this report. */
-  isAbandoned?: boolean;
 }
 
 export function poolKey(namespace: string, kind: PoolKind, name: string): string {
@@ -28,7 +23,7 @@ export function poolKey(namespace: string, kind: PoolKind, name: string): string
 
 /** Returns the reports about the listed and the grouped pools of a ScheduledPool. */
 export function reportsOf(schedule: ScheduledPool): Report[] {
-  const { poolStatuses = [], omittedPoolGroups = [], pools, readyNodes } = schedule.status ?? {};
+  const { poolStatuses = [], omittedPoolGroups = [] } = schedule.status ?? {};
   const grouped = omittedPoolGroups.flatMap(({ names, ...group }) =>
     names.map(name => ({ ...group, name }))
   );
@@ -40,14 +35,10 @@ export function reportsOf(schedule: ScheduledPool): Report[] {
   if (publishedVerdict(schedule)) {
     return all.map(report => ({ ...report, override: schedule.status?.override }));
   }
-  // After a rollback that keeps the CRD, the fields that the earlier manager does not know remain.
-  const isAbandoned = all.length === pools && sumBy(all, 'readyNodes') !== readyNodes;
-  return all.map(report => ({
-    ...pick(report, 'key', 'schedule', 'kind', 'wantedNodes', 'readyNodes', 'nodesWithoutMachine'),
-    ...pick(report, 'nextChange', 'ready', 'reason', 'message', 'outcome'),
-    nextSizeTime: report.nextChange,
-    isAbandoned,
-  }));
+  // The verdicts and sizes of the pools are as outdated as the verdict on the ScheduledPool.
+  return all.map(report =>
+    pick(report, 'key', 'schedule', 'kind', 'wantedNodes', 'readyNodes', 'reason')
+  );
 }
 
 /** Returns the number of pools for which the status of a ScheduledPool has no room. */
@@ -60,9 +51,6 @@ export function unlistedPoolsOf({ status }: ScheduledPool): number {
 }
 
 export function readReport(report: Report, pool: Pool, context: Context): Reading {
-  if (report.isAbandoned) {
-    return outOfDate('The manager does not update the status of each pool. Upgrade the provider.');
-  }
   const owed = [
     ...announcedChanges(report, context.now),
     ...overdueProgress(report.schedule, context.now),
@@ -74,18 +62,7 @@ export function readReport(report: Report, pool: Pool, context: Context): Readin
       message: `The status counts more Ready Nodes (${report.readyNodes}) than Cluster API (${counted}).`,
     });
   }
-  return readStatus(report.schedule, verdictOf(report, pool), context, owed);
-}
-
-function verdictOf(report: Report, pool: Pool): Verdict {
-  const { verdict, schedule } = report;
-  if (verdict) {
-    return { ...verdict, message: verdict.message ?? report.message };
-  }
-  return worst([
-    fromReady(schedule, { ...report, status: report.ready }, report.outcome),
-    fromFaults(schedule, ['Paused', 'ExceptionsCurrent']),
-    report.nodesWithoutMachine ? fromFaults(schedule, ['NodeLeftBehind']) : undefined,
-    fromFaults(pool, ['ReplicasScheduled', 'ScheduleAtRisk'], schedule),
-  ]);
+  const { verdict, message } = report;
+  const complete = verdict && { ...verdict, message: verdict.message ?? message };
+  return readStatus(report.schedule, complete, context, owed);
 }

@@ -63,7 +63,7 @@ export function choicesOf({ pools, machines }: ClusterRow): Choice[] {
   ].filter(choice => choice.effects.length > 0);
 }
 
-/** The booked size is also absent with an earlier manager, and during a fault or a pause, which may end. */
+/** The booked size is also absent without a current verdict, and during a fault or a pause, which may end. */
 function canBeBooked({ reason, bookedSize, verdict }: Report): boolean {
   const isUndecided = !verdict || needsAttention(verdict);
   return reason !== 'Disabled' && (bookedSize !== undefined || isUndecided);

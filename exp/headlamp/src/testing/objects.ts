@@ -61,7 +61,6 @@ export const asleep: PoolReport = {
   kind: 'MachineDeployment',
   wantedNodes: 0,
   readyNodes: 0,
-  ready: 'True',
   reason: 'AtDesiredSize',
   verdict: { severity: 'OK', reason: 'AtDesiredSize' },
   nextChange: morning,
@@ -98,7 +97,8 @@ export function booking(
   spec: Partial<Booking['spec']>,
   ready = condition('Ready', 'True', 'NodesReady')
 ): Booking {
-  return object('late', { clusterName: 'dev', until: morning, by: 'me', ...spec }, {}, ready);
+  const complete = { clusterName: 'dev', until: morning, by: 'me', ...spec };
+  return publish(object('late', complete, {}, ready));
 }
 
 /** Returns Clusters with one pool each, which has the Cluster's name and is asleep by default. */
