@@ -165,7 +165,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.Cluster{}, &handler.EnqueueRequestForObject{},
 			builder.WithPredicates(filter, predicate.Or(index.ClusterLifecycle(), workload.ControlPlaneInitialized()))).
 		Watches(&corev1.Secret{}, handler.EnqueueRequestsFromMapFunc(workload.OfKubeconfig(workload.SameName)), builder.WithPredicates(workload.KubeconfigChanged())).
-		// Reconcile when the workload cluster connects, disconnects or keeps failing its health probes.
+		// Reconcile when the workload cluster connects or disconnects.
 		WatchesRawSource(r.Clusters.Source(workload.SameName)).
 		Build(r)
 	return err

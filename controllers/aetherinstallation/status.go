@@ -39,7 +39,7 @@ import (
 )
 
 var (
-	// errUnreachable is returned instead of sending a request to a cluster that fails its health probes.
+	// errUnreachable is returned instead of sending a request to a cluster whose connection is down.
 	// The request would block a worker until it timed out.
 	errUnreachable = errors.New("the workload cluster is unreachable")
 	// errManagement wraps errors that come from the management cluster, not from the workload cluster.
