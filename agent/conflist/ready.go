@@ -102,10 +102,6 @@ func (k *Keeper) Ready() error {
 	return err
 }
 
-// Stays reports whether new Pods reliably go through aether-cni. Use Steady to get the reason if they
-// do not.
-func (k *Keeper) Stays() bool { return k.Steady() == nil }
-
 // Steady returns nil if new Pods go through aether-cni, according to both the container runtime and
 // the files on disk. Otherwise the error names the file or directory and the remedy. After aether-cni
 // is restored in the CNI configuration, Steady keeps failing until a later check finds it still there,

@@ -52,10 +52,10 @@ func TestKeeperIsNotReadyIfTheEntryKeepsBeingRemoved(t *testing.T) {
 	look()
 	look()
 	g.Expect(k.Ready()).To(Succeed(), "the entry is no longer being removed")
-	g.Expect(k.Stays()).To(BeTrue())
+	g.Expect(k.Steady()).To(Succeed())
 	write(t, path, plain)
 	g.Expect(k.Ready()).To(MatchError(ContainSubstring("is missing from " + path)))
-	g.Expect(k.Stays()).To(BeFalse())
+	g.Expect(k.Steady()).NotTo(Succeed())
 }
 
 func TestKeeperLogsRepeatedRepairsOnce(t *testing.T) {

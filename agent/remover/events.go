@@ -33,9 +33,6 @@ const (
 	// minProblemDuration is how long a problem must persist before an Event is emitted. It matches the
 	// time the kubelet takes to mark the agent as not Ready.
 	minProblemDuration = 3 * time.Second
-	// Reminder is how often an Event is repeated while its problem persists. It is an alias of
-	// [agent.EventRepeatInterval].
-	Reminder = agent.EventRepeatInterval
 )
 
 // Teller polls for a problem and emits Events on the Node while the problem persists.
@@ -76,7 +73,8 @@ func (t *Teller) Start(ctx context.Context) error {
 	}
 }
 
-// poll emits an Event once the same problem has lasted for minProblemDuration, and repeats it at the interval Reminder.
+// poll emits an Event once the same problem has lasted for minProblemDuration, and repeats it every
+// [agent.EventRepeatInterval].
 func (t *Teller) poll(ctx context.Context, now time.Time) {
 	problem := t.Look()
 	if t.lastResult != problem {
@@ -86,7 +84,7 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 	}
 
 	problemPersists := problem != "" && now.Sub(t.since) >= minProblemDuration
-	reportedRecently := now.Sub(t.emittedAt) < Reminder
+	reportedRecently := now.Sub(t.emittedAt) < agent.EventRepeatInterval
 	if !problemPersists || reportedRecently {
 		return
 	}
@@ -103,15 +101,5 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 // Unchained emits a Warning that explains why new Pods do not go through aether-cni. The kubelet's
 // Event for the failed readiness probe has only the HTTP status code, not the cause.
 func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
-	recorder.Event(node, corev1.EventTypeWarning, AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
-}
-
-// Bypassed emits an Event with the number of running Pods that did not go through aether-cni.
-//
-// Deprecated: The agent writes this Event itself, with the names of the Pods. This function remains only for Go
-// programs that were written for an earlier release.
-func Bypassed(recorder record.EventRecorder, node *corev1.Node, count string) {
-	recorder.AnnotatedEventf(node, map[string]string{PodsAnnotation: count}, corev1.EventTypeNormal, PodsBypassedEvent,
-		"Number of Pods on this Node that are not attached to Aether, usually because they started before it was available: %s. "+
-			"On a new Node, this is normal for Pods that tolerate the startup taint. Recreate a Pod only if it needs Aether", count)
+	recorder.Event(node, corev1.EventTypeWarning, agent.AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
 }

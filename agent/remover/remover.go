@@ -59,15 +59,6 @@ const (
 	maxRetryDelay = 10 * time.Second
 )
 
-// These constants are aliases of those in package agent, which can be imported without registering
-// the agent's metrics.
-const (
-	AgentReadyEvent     = agent.AgentReadyEvent
-	AgentUnchainedEvent = agent.AgentUnchainedEvent
-	PodsBypassedEvent   = agent.PodsBypassedEvent
-	PodsAnnotation      = agent.PodsAnnotation
-)
-
 // Reconciler removes the startup taint from one Node.
 type Reconciler struct {
 	// Client reads through the manager's cache; see ManagerOptions.
@@ -206,7 +197,7 @@ func (r *Reconciler) reportRemoval(ctx context.Context, node *corev1.Node) {
 	// If another controller keeps adding the taint, the Node will soon be tainted again, so an AgentReady
 	// Event would be misleading.
 	if !r.backoff.active() {
-		r.Recorder.Event(node, corev1.EventTypeNormal, AgentReadyEvent, message)
+		r.Recorder.Event(node, corev1.EventTypeNormal, agent.AgentReadyEvent, message)
 	}
 
 	r.backoff.observeRemoval(r.Clock.Now())

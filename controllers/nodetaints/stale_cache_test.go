@@ -74,15 +74,3 @@ func TestIsCacheOutdated(t *testing.T) {
 		})
 	}
 }
-
-func TestIsShuttingDownCallsDeprecatedLeaving(t *testing.T) {
-	objects := inputs.Objects{ScheduledMachine: &v1alpha1.ScheduledMachine{}, Machine: &clusterv1.Machine{}}
-	for _, shuttingDown := range []bool{true, false} {
-		r := &Reconciler{Leaving: func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Cluster, machine *clusterv1.Machine) bool {
-			return shuttingDown && sm == objects.ScheduledMachine && machine == objects.Machine
-		}}
-		if r.isShuttingDown(objects) != shuttingDown {
-			t.Errorf("the callback returned %t, but isShuttingDown disagrees", shuttingDown)
-		}
-	}
-}

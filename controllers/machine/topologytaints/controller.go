@@ -33,7 +33,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/klog/v2"
-	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -79,10 +78,6 @@ type Reconciler struct {
 	ScheduledPools bool
 	// IgnoreVariable makes the controller add no taints from the variable. It keeps those that it applied earlier.
 	IgnoreVariable bool
-	// Clock is ignored.
-	//
-	// Deprecated: It has no effect. Leave it unset.
-	Clock clock.PassiveClock
 }
 
 // SetupWithManager registers the controller with the manager.

@@ -47,10 +47,6 @@ type Remains struct {
 	Report string
 	// WaitsEndedAt is the time at which the waits for the host ended, or zero while one continues.
 	WaitsEndedAt time.Time
-	// ReleasedAt is a copy of WaitsEndedAt in the result of [Policy.RemainsOf].
-	//
-	// Deprecated: Use WaitsEndedAt.
-	ReleasedAt time.Time
 }
 
 // Loss is the result of a shutdown. It is zero if nothing was lost.
@@ -164,7 +160,6 @@ func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
 		r.WaitsEndedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
 	}
 
-	r.ReleasedAt = r.WaitsEndedAt
 	return r
 }
 

@@ -79,7 +79,6 @@ func decideSize(in Input) Decision {
 	case !goal.isScheduled(): // The last schedule was deleted or disabled.
 		d.State = goal.unscheduled(current)
 		d.Unscheduled = true
-		d.Released = true // This is the deprecated name of Unscheduled.
 	case c.unsettled: // An edit is settling, but the size need not wait for it.
 		d.State = c.follow(current)
 	default: // The ordinary case: the schedules are valid, and no edit is unsettled.

@@ -79,10 +79,6 @@ type Decision struct {
 	Waiting bool
 	// Unscheduled is true if the pool has no enabled schedule, and State has no stored state left.
 	Unscheduled bool
-	// Released is a copy of Unscheduled.
-	//
-	// Deprecated: Use Unscheduled.
-	Released bool
 	// Removals holds the coming scale-downs whose shutdown notice has begun, earliest first. It is empty while
 	// [Decision.KeepsNotices] is true.
 	Removals []Removal

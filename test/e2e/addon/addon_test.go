@@ -30,7 +30,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -127,7 +126,7 @@ var _ = Describe("An AetherAddon", Ordered, func() {
 		pause(true)
 		installation := south.installation()
 		expectations.Edit(ctx, env.Client, installation, func(i *v1alpha1.AetherInstallation) { i.Spec.Agent.CNIConfDir = elsewhere })
-		Eventually(expectations.Events(ctx, south.Client, south.getNode(), remover.AgentUnchainedEvent)).Should(
+		Eventually(expectations.Events(ctx, south.Client, south.getNode(), agent.AgentUnchainedEvent)).Should(
 			ContainElement(ContainSubstring("the container runtime reads its CNI configuration from /etc/cni/net.d; set cniConfDir to that directory")))
 		Expect(south.node.Path(filepath.Join(elsewhere, agent.EntryFile))).To(BeAnExistingFile())
 	})

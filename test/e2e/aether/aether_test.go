@@ -34,7 +34,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/e2e/aether/cluster"
@@ -76,7 +75,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 			Expect(since(time.Time{}, n)[0].Spec.Taints).To(ContainElement(Satisfy(gate.Aether.Matches)))
 		}
 		AddReportEntry("from the manifests to running pods", time.Since(began))
-		Eventually(expectations.Events(ctx, aether.Client, getNode(one), remover.PodsBypassedEvent)).Should(
+		Eventually(expectations.Events(ctx, aether.Client, getNode(one), agent.PodsBypassedEvent)).Should(
 			ConsistOf(HaveSuffix("until they are recreated: default/" + early.Name)))
 	})
 
@@ -128,7 +127,7 @@ var _ = Describe("Aether", Ordered, ContinueOnFailure, func() {
 		), 0o600)).To(Succeed())
 		Eventually(func() bool { return isReady(agentOn(two)) }).Should(BeFalse())
 		AddReportEntry("from the configuration to an agent that is not Ready", time.Since(began))
-		Eventually(expectations.Events(ctx, aether.Client, getNode(two), remover.AgentUnchainedEvent)).Should(ContainElement(ContainSubstring(single)))
+		Eventually(expectations.Events(ctx, aether.Client, getNode(two), agent.AgentUnchainedEvent)).Should(ContainElement(ContainSubstring(single)))
 		Eventually(isGated(two)).Should(BeTrue())
 		AddReportEntry("from the configuration to the taint", time.Since(began))
 

@@ -34,7 +34,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/remover"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
@@ -186,7 +186,7 @@ var _ = Describe("The agent", func() {
 		h.start()
 		inTheWay := ContainSubstring("/etc/cni/net.d/00-multus.conf: a single-plugin CNI configuration does not support chaining")
 		Eventually(h.ready).Should(MatchError(inTheWay))
-		Eventually(expectations.Events(ctx, admin, node, remover.AgentUnchainedEvent)).Should(ConsistOf(inTheWay))
+		Eventually(expectations.Events(ctx, admin, node, agent.AgentUnchainedEvent)).Should(ConsistOf(inTheWay))
 		Expect(gated(ctx, node)(Default)).To(BeTrue())
 
 		Expect(os.Remove(single)).To(Succeed())
