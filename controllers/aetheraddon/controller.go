@@ -134,7 +134,7 @@ func (r *Reconciler) renderer() *aether.Renderer {
 	if r.Renderer != nil {
 		return r.Renderer
 	}
-	return aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+	return aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 }
 
 // applyChanges writes the AetherInstallations of the next batch of Clusters and emits Events for them.

@@ -153,7 +153,7 @@ const (
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) (err error) {
 	if r.Renderer == nil {
-		r.Renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+		r.Renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 	}
 
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)

@@ -31,7 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
-var renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+var renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 
 var (
 	usual = agent.Folders{Conf: "/etc/cni/net.d", Bin: "/opt/cni/bin"}

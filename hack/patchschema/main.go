@@ -45,7 +45,7 @@ func main() {
 }
 
 func run() error {
-	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 	objects, err := renderer.Install(v1alpha1.AetherSpec{})
 	if err != nil {
 		return err

@@ -46,7 +46,7 @@ func TestDetectRegistryFollowsTheManagerImage(t *testing.T) {
 			g.Expect(DetectRegistry(t.Context(), fake.NewClientBuilder().WithObjects(pod).Build(), client.ObjectKeyFromObject(pod), "cluster-api-addon-provider-5spot", manifests.Source)).To(Equal(source))
 			g.Expect(manifests.Source).To(Equal(manifests.Registry))
 
-			objects, err := NewRenderer(manifests.Files, manifests.ReleaseFor, source, manifests.Version).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
+			objects, err := NewRenderer(manifests.Files, manifests.ReleaseFor, source, manifests.Version, nil).Install(v1alpha1.AetherSpec{Images: v1alpha1.AetherImages{Guard: "example.com/guard:own"}})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(source + "/aether-agent:" + manifests.Version))
 			g.Expect(find[appsv1.Deployment](g, objects, "Deployment").Spec.Template.Spec.Containers[0].Image).To(Equal("example.com/guard:own"))

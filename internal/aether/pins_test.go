@@ -51,7 +51,7 @@ func TestReadPinsUsesOnlyTheDigestsOfTheManagersVersion(t *testing.T) {
 
 func TestPinnedRendererAddsDigestsOnlyToDefaultImages(t *testing.T) {
 	g := NewWithT(t)
-	r := NewPinnedRenderer(manifests.Files, manifests.ReleaseFor, "mirror.example.org", "v1", bothDigests)
+	r := NewRenderer(manifests.Files, manifests.ReleaseFor, "mirror.example.org", "v1", bothDigests)
 	for _, render := range []func(v1alpha1.AetherSpec) ([]*unstructured.Unstructured, error){r.Install, r.Uninstall} {
 		objects, err := render(v1alpha1.AetherSpec{})
 		g.Expect(err).NotTo(HaveOccurred())
@@ -71,7 +71,7 @@ func TestPinnedRendererAddsDigestsOnlyToDefaultImages(t *testing.T) {
 // An AetherAddon rolls out gradually only if the release name changes, so new digests must change that name.
 func TestPinnedRendererHasItsOwnRelease(t *testing.T) {
 	release := func(digests map[string]string) string {
-		return NewPinnedRenderer(manifests.Files, manifests.ReleaseFor, manifests.Registry, "v1", digests).Release()
+		return NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Registry, "v1", digests).Release()
 	}
 	g := NewWithT(t)
 	g.Expect(release(nil)).To(Equal(manifests.ReleaseFor(manifests.Registry, "v1")))

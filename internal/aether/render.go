@@ -78,13 +78,8 @@ type Renderer struct {
 }
 
 // NewRenderer returns a Renderer for the kustomize sources in files, whose default images have the given registry and
-// tag. releaseFor returns the identifier of that combination.
-func NewRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string) *Renderer {
-	return NewPinnedRenderer(files, releaseFor, registry, tag, nil)
-}
-
-// NewPinnedRenderer is like [NewRenderer], and adds the digests of [Pins] to the default images.
-func NewPinnedRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string, digests map[string]string) *Renderer {
+// tag, and the digests of [Pins], which may be nil. releaseFor returns the identifier of that combination.
+func NewRenderer(files fs.FS, releaseFor func(registry, tag string) string, registry, tag string, digests map[string]string) *Renderer {
 	r := &Renderer{
 		files:    files,
 		registry: registry,

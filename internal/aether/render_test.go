@@ -241,7 +241,7 @@ func TestRenderersAreIndependent(t *testing.T) {
 	g := NewWithT(t)
 	releases := map[string]bool{}
 	for _, images := range []struct{ registry, tag string }{{manifests.Registry, "v1"}, {"mirror.example.org", "v1"}, {manifests.Registry, "v2"}} {
-		r := NewRenderer(manifests.Files, manifests.ReleaseFor, images.registry, images.tag)
+		r := NewRenderer(manifests.Files, manifests.ReleaseFor, images.registry, images.tag, nil)
 		objects, err := r.Install(v1alpha1.AetherSpec{})
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec.Containers[0].Image).To(Equal(images.registry + "/aether-agent:" + images.tag))
@@ -276,5 +276,5 @@ func BenchmarkRender(b *testing.B) {
 }
 
 func defaultRenderer() *Renderer {
-	return NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+	return NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 }

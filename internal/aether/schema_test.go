@@ -38,7 +38,7 @@ spec: {template: {spec: {containers: [{name: aether-guard, ports: [{containerPor
 `}}}
 	spec.Agent.CNIConfDir = "/etc/other"
 	render := func() []*unstructured.Unstructured {
-		r := NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version)
+		r := NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 		installed, err := r.Install(spec)
 		g.Expect(err).NotTo(HaveOccurred())
 		uninstalled, err := r.Uninstall(spec)

@@ -40,7 +40,7 @@ func TestPatchesOfDocumentedAetherAddonsApply(t *testing.T) {
 			if yaml.UnmarshalStrict([]byte(text), addon) != nil || len(addon.Spec.Patches) == 0 {
 				continue
 			}
-			_, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(addon.Spec.AetherSpec)
+			_, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil).Install(addon.Spec.AetherSpec)
 			g.Expect(err).NotTo(HaveOccurred(), "%s: %s", page.Name, name)
 			tried++
 		}

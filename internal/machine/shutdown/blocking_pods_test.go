@@ -86,7 +86,7 @@ func TestBlockingPodsFollowsMachineDrainRules(t *testing.T) {
 			if !row.skipped {
 				want = append(want, "system/storage")
 			}
-			NewWithT(t).Expect(n.BlockingPods(t.Context(), noon)).To(ConsistOf(want))
+			NewWithT(t).Expect(n.blockingPodsOn(t.Context(), noon, n.Machine.Status.NodeRef.Name)).To(ConsistOf(want))
 		})
 	}
 }

@@ -177,7 +177,7 @@ func agentImage() (string, error) {
 // release can have fewer.
 func aetherUIDs() map[string]types.UID {
 	GinkgoHelper()
-	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
+	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
 	uids := map[string]types.UID{}
 	for _, o := range all {

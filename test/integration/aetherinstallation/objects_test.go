@@ -117,7 +117,7 @@ func guard() *appsv1.Deployment {
 // rendered returns the objects that install Aether with the default spec.
 func rendered() []*unstructured.Unstructured {
 	GinkgoHelper()
-	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version).Install(v1alpha1.AetherSpec{})
+	all, err := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil).Install(v1alpha1.AetherSpec{})
 	Expect(err).NotTo(HaveOccurred())
 	return all
 }
