@@ -33,7 +33,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/k0smotron"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/act"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
@@ -93,7 +92,6 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.connectParts(mgr.GetAPIReader())
-	r.observer.Objects.RemovesFinalizers = k0smotron.HasFinalizerRemoval(ctx)
 	r.observer.Explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.actor.Writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 

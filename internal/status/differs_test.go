@@ -48,27 +48,3 @@ func TestDiffersFindsEachChangeOfAScheduledMachineStatus(t *testing.T) {
 		})
 	}
 }
-
-func TestDiffersIgnoresTheLostFieldsOfAllWritersUntilOneIsStored(t *testing.T) {
-	g := NewWithT(t)
-	t.Cleanup(pruned.Clear)
-	stored := &v1alpha1.NodeGate{ObjectMeta: metav1.ObjectMeta{UID: "1"}}
-	withList := stored.DeepCopy()
-	withList.Status.ClusterStatuses = []v1alpha1.NodeGateClusterStatus{{Name: "dev"}}
-	withCount := stored.DeepCopy()
-	withCount.Status.GatedNodes = new(int32(0))
-
-	notePruning(withList, withList, stored)
-	g.Expect(Differs(stored, withList)).To(BeTrue(), "the patch did not contain the list")
-
-	notePruning(stored, withList, stored)
-	g.Expect(Differs(stored, withList)).To(BeFalse())
-	g.Expect(Differs(stored, withCount)).To(BeTrue())
-
-	notePruning(stored, withCount, stored)
-	g.Expect(Differs(stored, withList)).To(BeFalse())
-	g.Expect(Differs(stored, withCount)).To(BeFalse())
-
-	notePruning(stored, withCount, withCount)
-	g.Expect(Differs(stored, withList)).To(BeTrue(), "the CRD was upgraded")
-}

@@ -135,7 +135,7 @@ func longestDelay(before, updated Object) time.Duration {
 	switch {
 	case changesOnlyPoolMessages(before, updated) || (isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm)):
 		return progressDelay
-	case !health.RuleOf(reason).Frequent || !maps.Equal(failuresOfPools(before), failuresOfPools(withoutPrunedFields(updated))):
+	case !health.RuleOf(reason).Frequent || !maps.Equal(failuresOfPools(before), failuresOfPools(updated)):
 		return 0
 	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
 		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
@@ -176,7 +176,7 @@ func changesOnlyPoolMessages(before, updated Object) bool {
 	}
 
 	_, isPool := updated.(*v1alpha1.ScheduledPool)
-	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(withoutPrunedFields(updated)))
+	return isPool && equality.Semantic.DeepEqual(withoutMessages(before), withoutMessages(updated))
 }
 
 // changesOnlyWhyNodeIsMissing reports whether two versions of a ScheduledMachine without a Node differ only in the message

@@ -111,11 +111,9 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 		if newer, found := newerVersion(w.Cache, before); found {
 			before = newer
 		} else {
-			sent := onlyStatus(next).DeepCopyObject().(Object)
 			err := w.Client.Status().Patch(ctx, next, statusPatch{before})
 			switch {
 			case err == nil:
-				notePruning(before, sent, next)
 				*updated = *next
 				w.Cache.store(updated)
 				owned.emitEvents(w.Recorder, before, updated)

@@ -51,8 +51,7 @@ func Publish(o Object, now time.Time) {
 		return
 	}
 
-	// The other writers of the status cannot see a pruned field, and would revert a verdict that depends on it in an endless loop.
-	f := health.JudgeObject(withoutPrunedFields(o), now)
+	f := health.JudgeObject(o, now)
 	switch o := o.(type) {
 	case *v1alpha1.ScheduledPool:
 		f = summarizePools(o, f)
@@ -125,7 +124,7 @@ func publishClusters(g *v1alpha1.NodeGate, now time.Time) (worst health.Finding)
 func HasCurrentVerdict(o Object) bool {
 	published := o.DeepCopyObject().(Object)
 	Publish(published, time.Now())
-	return *health.Stored(withoutPrunedFields(published)) == *health.Stored(o)
+	return *health.Stored(published) == *health.Stored(o)
 }
 
 // RequeueForVerdict requeues at the time at which progress becomes a problem, because no event marks it. Like the

@@ -17,16 +17,12 @@ limitations under the License.
 package status
 
 import (
-	"context"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -56,73 +52,6 @@ func TestWritePublishesAVerdictThatOnlyItsOwnConditionsConfirm(t *testing.T) {
 	g.Expect(f.Health).To(Equal(health.OK))
 }
 
-func TestWriteDoesNotRepeatFieldsThatTheCRDDrops(t *testing.T) {
-	g := NewWithT(t)
-	stored, writes, read := setUp(t)
-	t.Cleanup(pruned.Clear)
-	drops := true
-	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
-		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
-			if drops {
-				sm := o.(*v1alpha1.ScheduledMachine)
-				sm.Status.Verdict = v1alpha1.Verdict{}
-				sm.Status.NextSize = ""
-			}
-			return c.SubResource(sub).Patch(ctx, o, p, opts...)
-		},
-	})
-	reconcile := func(reason string) {
-		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
-		sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, reason)
-		sm.Status.NextSize = "1"
-		g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
-	}
-	for range 3 {
-		reconcile(v1alpha1.OutOfWindowReason)
-	}
-	g.Expect(*writes).To(Equal(1))
-
-	drops = false
-	reconcile(v1alpha1.MachineReadyReason)
-	reconcile(v1alpha1.MachineReadyReason)
-	g.Expect(*writes).To(Equal(2))
-	g.Expect(read.Status.Verdict.Severity).To(Equal(v1alpha1.SeverityOK))
-}
-
-func TestWritersAgreeOnTheVerdictIfTheCRDDropsTheFailedWindow(t *testing.T) {
-	g := NewWithT(t)
-	stored, writes, read := setUp(t)
-	t.Cleanup(pruned.Clear)
-	drops := true
-	c := interceptor.NewClient(stored.(client.WithWatch), interceptor.Funcs{
-		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
-			if drops {
-				o.(*v1alpha1.ScheduledMachine).Status.LastFailedWindow = nil
-				o.(*v1alpha1.ScheduledMachine).Status.NextSizeTime = metav1.Time{}
-			}
-			return c.SubResource(sub).Patch(ctx, o, p, opts...)
-		},
-	})
-	reconcileBoth := func(reason string) {
-		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
-		sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionTrue, reason)
-		sm.Status.LastFailedWindow = NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")
-		sm.Status.NextSizeTime = metav1.Unix(3600, 0)
-		g.Expect(Write(t.Context(), Writer{Client: c}, wholeStatus, read, sm)).To(Succeed())
-		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
-		g.Expect(Write(t.Context(), Writer{Client: c}, OwnedFields[*v1alpha1.ScheduledMachine]{}, read, read.DeepCopy())).To(Succeed())
-	}
-	for range 3 {
-		reconcileBoth(v1alpha1.OutOfWindowReason)
-	}
-	g.Expect(*writes).To(Equal(2))
-
-	drops = false
-	reconcileBoth(v1alpha1.MachineStartingReason)
-	reconcileBoth(v1alpha1.MachineStartingReason)
-	g.Expect(read.Status.Verdict.Reason).To(Equal(v1alpha1.LastWindowFailedReason))
-}
-
 func TestPublishShowsAFailedWindowDuringAPauseThatDelaysNothing(t *testing.T) {
 	for effect, want := range map[pause.Effect]string{pause.DelaysNothing: v1alpha1.LastWindowFailedReason, pause.DelaysStart: v1alpha1.PoolSchedulePausedReason} {
 		sm := withCondition(&v1alpha1.ScheduledMachine{}, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.OutOfWindowReason)
@@ -132,38 +61,6 @@ func TestPublishShowsAFailedWindowDuringAPauseThatDelaysNothing(t *testing.T) {
 		Publish(sm, time.Now())
 		NewWithT(t).Expect(sm.Status.Verdict.Reason).To(Equal(want))
 	}
-}
-
-func TestWriteDoesNotRepeatFieldsOfAScheduledPoolThatTheCRDDrops(t *testing.T) {
-	g := NewWithT(t)
-	machines, _, _ := setUp(t)
-	t.Cleanup(pruned.Clear)
-	read := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "office", UID: "2"}}
-	writes := 0
-	c := fake.NewClientBuilder().WithScheme(machines.Scheme()).WithObjects(read).WithStatusSubresource(read).WithInterceptorFuncs(interceptor.Funcs{
-		SubResourcePatch: func(ctx context.Context, c client.Client, sub string, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
-			writes++
-			st := &o.(*v1alpha1.ScheduledPool).Status
-			st.KnownHosts = nil
-			st.PoolStatuses[1].LastFailedWindow = nil
-			st.PoolStatuses[1].PoolSizes = v1alpha1.PoolSizes{}
-			st.NextSize = ""
-			st.NextSizeTime = metav1.Time{}
-			return c.SubResource(sub).Patch(ctx, o, p, opts...)
-		},
-	}).Build()
-	owned := OwnedFields[*v1alpha1.ScheduledPool]{Copy: func(from, to *v1alpha1.ScheduledPool) { to.Status = *from.Status.DeepCopy() }}
-	for range 3 {
-		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(read), read)).To(Succeed())
-		sp := read.DeepCopy()
-		sp.Status.KnownHosts = []v1alpha1.KnownHost{{NodeName: "pc-0077", Pool: "MachineDeployment/workers"}}
-		sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{Name: "a"}, {Name: "b", LastFailedWindow: NewFailedWindow(time.Unix(0, 0), v1alpha1.NoNodeYetReason, "")}}
-		sp.Status.PoolStatuses[1].NextSize = "0"
-		sp.Status.NextSize = "0"
-		sp.Status.NextSizeTime = metav1.Unix(3600, 0)
-		g.Expect(Write(t.Context(), Writer{Client: c}, owned, read, sp)).To(Succeed())
-	}
-	g.Expect(writes).To(Equal(1))
 }
 
 func TestPublishKeepsTheVerdictOnAPauseUntilItEnds(t *testing.T) {

@@ -54,17 +54,6 @@ func HasReservedHost(ctx context.Context, live client.Reader, remote *unstructur
 	}), nil
 }
 
-type removalKey struct{}
-
-// WithFinalizerRemoval marks the context in which controllers are set up together with the one that removes [Finalizer].
-// A program that embeds single reconcilers lacks that controller.
-func WithFinalizerRemoval(ctx context.Context) context.Context {
-	return context.WithValue(ctx, removalKey{}, true)
-}
-
-// HasFinalizerRemoval reports whether a context comes from [WithFinalizerRemoval].
-func HasFinalizerRemoval(ctx context.Context) bool { return ctx.Value(removalKey{}) != nil }
-
 func field(obj *unstructured.Unstructured, path ...string) string {
 	value, _, _ := unstructured.NestedString(obj.Object, path...)
 	return value

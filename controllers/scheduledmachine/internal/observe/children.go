@@ -23,12 +23,10 @@ import (
 	"slices"
 	"strings"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -101,8 +99,6 @@ func (o *Observer) findLeftover(ctx context.Context, s state.Snapshot) (string, 
 
 	obj, err := o.Objects.Get(ctx, claim, sm, true)
 	switch {
-	case apierrors.IsForbidden(err): // The role of the first release lacks this permission.
-		ctrl.LoggerFrom(ctx).Error(err, "Not waiting for the claim of the previous Machine: grant the manager get on its kind", "kind", claim.Kind)
 	case err != nil && !meta.IsNoMatchError(err): // Older provider versions do not serve the claim kind.
 		return "", fmt.Errorf("checking for leftover objects of the previous Machine: %w", err)
 	case obj != nil:

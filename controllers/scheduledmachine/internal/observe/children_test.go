@@ -92,7 +92,7 @@ func TestFindLeftoverNamesObjectsOfThePreviousMachine(t *testing.T) {
 				return c.Get(ctx, key, o, options...)
 			},
 		}).Build()
-		NewWithT(t).Expect(newObserver(c, c).findLeftover(t.Context(), NewSnapshot(schedule.On, metal3))).To(BeEmpty())
+		NewWithT(t).Expect(newObserver(c, c).findLeftover(t.Context(), NewSnapshot(schedule.On, metal3))).Error().To(Satisfy(apierrors.IsForbidden))
 	})
 }
 

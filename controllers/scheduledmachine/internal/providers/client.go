@@ -50,8 +50,6 @@ type Client struct {
 	// Shared is optional. Freshness specifies how old a shared read of a template or a Secret may be.
 	Shared    *SharedReads
 	Freshness memo.Freshness
-	// RemovesFinalizers is true if the remotemachines controller runs in the same manager.
-	RemovesFinalizers bool
 }
 
 // Get returns the object of the given kind that has the ScheduledMachine's name, or nil if it does

@@ -183,20 +183,11 @@ func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*
 	return &Obstacle{obj, subject + " needs Secret " + name + ", which does not exist", "create it, or correct spec.sshKeyRef.name in the RemoteMachine", false}, nil
 }
 
-// poolObstacle returns nil if the remotemachines controller can end the deletion of a RemoteMachine without a host. The
-// roles of earlier releases lack the permissions for that.
+// poolObstacle returns nil if the remotemachines controller can end the deletion of a RemoteMachine without a host.
 func (r Client) poolObstacle(ctx context.Context, obj *unstructured.Unstructured, subject string) (*Obstacle, error) {
-	noHost := &Obstacle{obj, subject + " has no host", "check that pool " + specString(obj, "pool") + " has a free host", true}
-	if !r.RemovesFinalizers {
-		return noHost, nil
-	}
-
 	isReserved, err := k0smotron.HasReservedHost(ctx, r.APIReader, obj)
-	switch {
-	case apierrors.IsForbidden(err):
-		return noHost, nil
-	case isReserved:
-		return &Obstacle{obj, subject + " has a reserved host but no address yet", "if that lasts, check k0smotron's logs", true}, nil
+	if !isReserved {
+		return nil, err
 	}
-	return nil, err
+	return &Obstacle{obj, subject + " has a reserved host but no address yet", "if that lasts, check k0smotron's logs", true}, nil
 }

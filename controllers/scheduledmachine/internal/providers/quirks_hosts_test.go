@@ -89,10 +89,9 @@ func (p hostPool) List(_ context.Context, list client.ObjectList, _ ...client.Li
 func TestPoolObstacleIsNilOnlyIfTheManagerCanEndTheDeletion(t *testing.T) {
 	g, remote := NewWithT(t), &unstructured.Unstructured{}
 	remote.SetName("desk")
-	obstacle := func(reservedFor string, removesFinalizers bool) (*Obstacle, error) {
-		return Client{APIReader: hostPool{reservedFor: reservedFor}, RemovesFinalizers: removesFinalizers}.poolObstacle(t.Context(), remote, "desk")
+	obstacle := func(reservedFor string) (*Obstacle, error) {
+		return Client{APIReader: hostPool{reservedFor: reservedFor}}.poolObstacle(t.Context(), remote, "desk")
 	}
-	g.Expect(obstacle("other", true)).To(BeNil())
-	g.Expect(obstacle("desk", true)).To(HaveField("Cause", ContainSubstring("has a reserved host")))
-	g.Expect(obstacle("other", false)).To(HaveField("Cause", "desk has no host"))
+	g.Expect(obstacle("other")).To(BeNil())
+	g.Expect(obstacle("desk")).To(HaveField("Cause", ContainSubstring("has a reserved host")))
 }
