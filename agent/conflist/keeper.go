@@ -41,9 +41,6 @@ const (
 	// times in one minute, the Keeper logs a conflict with another process and logs no more repairs in
 	// that minute. A normal CNI upgrade stays below the limit.
 	repairLogLimit = 4
-	// dropInYield is how long a deleted drop-in is not restored if the inline entry exists. During a rollback, the
-	// earlier agent deletes the drop-in, and would never become Ready if it had to repeat that.
-	dropInYield = 30 * time.Second
 )
 
 // Keeper keeps the aether-cni entry in the active CNI configuration. If the entry is removed, it
@@ -82,9 +79,6 @@ type Keeper struct {
 	// repairs is the number of times that the CNI configuration was repaired since repairWindowStart.
 	repairs           int
 	repairWindowStart time.Time
-	// dropInKeptAt is when the Keeper last found or tried to write its file in dropInDir.
-	dropInDir    string
-	dropInKeptAt time.Time
 
 	mu            sync.Mutex
 	chainProblem  chainProblem

@@ -248,20 +248,6 @@ func TestKeeperRestoresTheObservedEntryInTheDropIn(t *testing.T) {
 	h.Expect(content(t, filepath.Join(h.Dir, "renamed", dropInFile))).To(Equal(fancy))
 }
 
-func TestKeeperYieldsToAnAgentThatMovesTheEntryInline(t *testing.T) {
-	h := newHostWithOnlyDropIn(t)
-	write(t, h.path, chained)
-	h.Expect(os.Remove(h.dropIn)).To(Succeed())
-	h.Expect(h.check()).To(BeFalse())
-	h.Expect(h.Steady()).To(Succeed())
-	h.Expect(filepath.Dir(h.dropIn)).NotTo(BeADirectory())
-
-	h.now.Step(dropInYield)
-	h.check()
-	h.Expect(h.dropIn).To(BeARegularFile(), "the rollback was abandoned")
-	h.Expect(content(t, h.path)).To(Equal(chained))
-}
-
 func TestKeeperBecomesReadyBesideAWriterThatRestoresItsFile(t *testing.T) {
 	h := newHost(t)
 	write(t, h.path, plain)

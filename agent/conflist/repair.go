@@ -114,15 +114,6 @@ func (k *Keeper) keepDropIn(dropInDir string, hasInline bool) bool {
 		k.entry = current
 	}
 
-	isRecent := dropInDir == k.dropInDir && k.clock().Since(k.dropInKeptAt) < dropInYield
-	if current == nil && hasInline && isRecent {
-		removeIfEmpty(dropInDir) // After a rollback, nothing else would remove it.
-		return false
-	}
-
-	k.dropInDir = dropInDir
-	k.dropInKeptAt = k.clock().Now()
-
 	entry, err := k.entryToRestore()
 	if err != nil || bytes.Equal(current, entry) { // ensureInline reports this error.
 		return false

@@ -47,10 +47,6 @@ func ReportsOf(sp *v1alpha1.ScheduledPool) Reports {
 		ready:    ptr.Deref(conditions.Get(sp, v1alpha1.ReadyCondition), metav1.Condition{}),
 	}
 
-	if !r.listMatchesTotals() {
-		r.status.PoolStatuses = nil
-	}
-
 	r.status.OmittedPoolGroups = withSortedNames(r.status.OmittedPoolGroups)
 	for _, listed := range r.status.PoolStatuses {
 		r.subtractOutcome(listed.Outcome, 1)
@@ -78,17 +74,6 @@ func (r Reports) subtractOutcome(each *v1alpha1.Outcome, pools int32) {
 	o := ptr.Deref(each, v1alpha1.Outcome{})
 	r.unlisted.MissingNodes = subtract(r.unlisted.MissingNodes, o.MissingNodes, pools)
 	r.unlisted.UnwantedHosts = subtract(r.unlisted.UnwantedHosts, o.UnwantedHosts, pools)
-}
-
-// listMatchesTotals detects a list that an earlier manager has not updated, after a rollback that kept the CRD.
-func (r Reports) listMatchesTotals() bool {
-	var ready int32
-	hasReason := false
-	for _, listed := range r.status.PoolStatuses {
-		ready += listed.ReadyNodes
-		hasReason = hasReason || listed.Reason == r.ready.Reason
-	}
-	return r.status.OmittedPools > 0 || (hasReason && ready == ptr.Deref(r.status.ReadyNodes, 0))
 }
 
 // subtract takes a listed deviation out of a total. The rest gets its times, because the list is sorted by deadline.

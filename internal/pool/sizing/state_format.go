@@ -29,7 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
-// Earlier releases read these formats after a rollback, so they must not change.
+// The previous release reads these formats after a rollback, so they must not change.
 const sinceSeparator, awakeText, pinnedSuffix = " since ", "awake", " pinned"
 
 // parse sets the field that an annotation holds. An invalid value never causes a scale-down without a grace
@@ -110,10 +110,10 @@ func encodeIfSet[T any](value *T, encode func(T) string) string {
 	return encode(*value)
 }
 
-// storedSeen is the format of [SchedulesAnnotation].
+// storedSeen reads all formats of [SchedulesAnnotation].
 type storedSeen struct {
 	seen
-	// Removed stands for Gone and Drain in v0.1.3, which applies it if it is longer than the policy of the schedules.
+	// Removed stands for Gone and Drain in v0.1.3. It applies if it is longer than the policy of the schedules.
 	Removed storedPolicy `json:"removed,omitzero"`
 }
 
@@ -137,12 +137,9 @@ func encodeSeen(s *State) string {
 		return ""
 	}
 
-	stored := storedSeen{seen: s.seen, Removed: longestPolicy(s.seen.Gone)}
+	stored := s.seen
 	if s.ScaleDown == nil {
 		stored.Drain = nil
-	}
-	if stored.Drain != nil && stored.Drain.Timeout.Duration != longestPolicy(stored.Schedules).drainTimeout() {
-		stored.Removed = stored.Removed.orLonger(storedPolicy{DrainTimeout: &stored.Drain.Timeout})
 	}
 	return codec.Encode(stored)
 }

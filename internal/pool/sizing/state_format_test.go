@@ -38,13 +38,13 @@ func TestUpgradeKeepsTheTimeoutsOfADeletedSchedule(t *testing.T) {
 	in.Sources[0].DrainTimeout = new(time.Minute)
 	d := Decide(in)
 	g.Expect(d.GraceEnd()).To(BeTemporally("==", morning.Add(4*time.Hour)))
-	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"removed":{"gracePeriod":"4h0m0s","drainTimeout":"1h0m0s"}`), "a rollback reads this field")
+	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"gone":[{"gracePeriod":"4h0m0s","drainTimeout":"1h0m0s"}]`), "a restart reads this field")
 
 	d, _ = d.Next()
 	d.ScaleDown = &ScaleDown{}
 	g.Expect(d.Replicas).To(BeZero())
 	g.Expect(d.DrainLimit(nil).Timeout.Duration).To(Equal(time.Hour))
-	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"removed":{"drainTimeout":"1h0m0s"}`), "a rollback reads this field")
+	g.Expect(d.Annotations()[SchedulesAnnotation]).To(MatchRegexp(`"drain":\{"\w+":"1h0m0s"`), "a restart reads this field")
 }
 
 func TestRollbackReadsTheLatestOfSeveralGracePeriods(t *testing.T) {

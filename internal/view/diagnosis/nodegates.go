@@ -21,7 +21,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -35,7 +34,7 @@ func (e *examiner) checkGate(g *v1alpha1.NodeGate) {
 	elsewhere := e.judge(whole, g, g.Status.ObservedGeneration, time.Time{}, nil)
 	overall := *elsewhere
 	var found []Problem
-	for _, entry := range gateEntries(g, overall.Published) {
+	for _, entry := range gateEntries(g) {
 		who := SubjectOf(g, entry.Name)
 		v := e.verdict(who)
 		v.Published = overall.Published && entry.Verdict.Severity != ""
@@ -85,27 +84,12 @@ func (e *examiner) problemsOfGate(g *v1alpha1.NodeGate, who Subject, entry v1alp
 }
 
 // gateEntries returns status.clusterStatuses, and an empty entry for each other Cluster that has a listed problem.
-func gateEntries(g *v1alpha1.NodeGate, published bool) (entries []v1alpha1.NodeGateClusterStatus) {
-	if published || listMatchesTotals(g.Status) {
-		entries = slices.Clip(g.Status.ClusterStatuses)
-	}
+func gateEntries(g *v1alpha1.NodeGate) []v1alpha1.NodeGateClusterStatus {
+	entries := slices.Clip(g.Status.ClusterStatuses)
 	for _, p := range g.Status.Problems {
 		if !slices.ContainsFunc(entries, func(entry v1alpha1.NodeGateClusterStatus) bool { return entry.Name == p.Cluster }) {
 			entries = append(entries, v1alpha1.NodeGateClusterStatus{Name: p.Cluster})
 		}
 	}
 	return entries
-}
-
-// listMatchesTotals detects a list that an earlier manager has not updated, after a rollback that kept the CRD.
-func listMatchesTotals(st v1alpha1.NodeGateStatus) bool {
-	var gated int32
-	hasProblem := false
-	for _, entry := range st.ClusterStatuses {
-		gated += entry.GatedNodes
-		hasProblem = hasProblem || entry.Reason != ""
-	}
-	isComplete := len(st.ClusterStatuses) == int(ptr.Deref(st.Clusters, 0))
-	sumMatches := !isComplete || gated == ptr.Deref(st.GatedNodes, gated)
-	return sumMatches && (!hasProblem || len(st.Problems) > 0)
 }

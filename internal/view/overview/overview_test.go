@@ -180,9 +180,6 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 		{"a MachinePool", func(f *office) { f.selectMachinePool() }, true, `(?s)mp/spot OK 3 3 0 at Mon 18:00 CET.* 7 of 7 wanted`},
 		{"missing Nodes that an earlier manager does not locate", func(f *office) { f.loseNodes(2, v1alpha1.NodeMissingReason, "MachinePool spot: not Ready") }, false,
 			`(?s)sp/office: MachinePool spot: not Ready.*sp/office Problem: NodeMissing .*mp/spot OK 3 3`},
-		{"a list that an earlier manager has left behind", func(f *office) {
-			f.sp.Status.PoolStatuses = []v1alpha1.PoolStatus{{Kind: "MachineDeployment", Name: "workers", Ready: isFalse, Reason: v1alpha1.NodeMissingReason}}
-		}, true, `md/workers OK 3 3`},
 		{"missing Nodes that Cluster API reports", func(f *office) {
 			f.loseNodes(1, v1alpha1.PoolScaleFailedReason, "MachineDeployment workers: denied")
 			f.md.Status.ReadyReplicas = new(int32(2))

@@ -25,8 +25,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// reusePort sets SO_REUSEPORT, so that two agents can listen on the same host port. A rollback to a
-// release whose DaemonSet has maxSurge needs that. Either of them may receive a request.
+// reusePort sets SO_REUSEPORT, so that two agents can listen on the same host port. A rollout with
+// maxSurge needs that. Either of them may receive a request.
 var reusePort = net.ListenConfig{Control: func(_, _ string, conn syscall.RawConn) error {
 	var optErr error
 	err := conn.Control(func(fd uintptr) {
