@@ -20,10 +20,11 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"unicode"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
 // maxMessageBytes keeps a condition message well below the API limit of 32 KiB, however many errors it
@@ -56,16 +57,7 @@ func Message(text string) string {
 	if strings.Contains(text, "->") || strings.Contains(text, "current time") { // The pattern is slow on long texts.
 		text = volatileText.ReplaceAllString(text, "")
 	}
-	return Shorten(strings.Map(replaceControl, text), maxMessageBytes)
-}
-
-// replaceControl replaces a character that a terminal would interpret. Messages quote other controllers, and kubectl
-// prints them as they are.
-func replaceControl(r rune) rune {
-	if r != '\n' && unicode.IsControl(r) {
-		return ' '
-	}
-	return r
+	return Shorten(printable.Lines(text), maxMessageBytes)
 }
 
 // Shorten truncates a message to limit bytes. It appends an ellipsis if it removed anything.

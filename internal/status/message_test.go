@@ -41,5 +41,5 @@ func TestMessageOmitsTextThatChangesBetweenRetries(t *testing.T) {
 }
 
 func TestMessageReplacesControlCharactersExceptLineBreaks(t *testing.T) {
-	NewWithT(t).Expect(Message("a\x1b[2J\r\n* b\u009b")).To(Equal("a [2J \n* b "))
+	NewWithT(t).Expect(Message("a\x1b[2J\r\n* b\u009b\u202ec")).To(Equal("a [2J \n* b  c"))
 }

@@ -21,11 +21,11 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -100,7 +100,6 @@ func join(separator string, parts ...string) string {
 
 // plainText returns a text on one line, without characters that are not printable, and within the limit.
 func plainText(quoted string) string {
-	words := strings.FieldsFunc(quoted, func(r rune) bool { return r == ' ' || !unicode.IsPrint(r) })
-	line := strings.TrimSuffix(strings.Join(words, " "), ".")
+	line := strings.TrimSuffix(printable.Line(quoted), ".")
 	return status.Shorten(status.Message(line), maxQuoteBytes)
 }

@@ -33,6 +33,16 @@ func Text(text string) string {
 	}, text)
 }
 
+// Lines keeps line feeds, and replaces each other such character with a space.
+func Lines(text string) string {
+	return strings.Map(func(r rune) rune {
+		if isInterpreted(r) && r != '\n' {
+			return ' '
+		}
+		return r
+	}, text)
+}
+
 // Line returns the words of a text on one line, separated by single spaces.
 func Line(text string) string {
 	isSeparator := func(r rune) bool { return isInterpreted(r) || unicode.IsSpace(r) }
