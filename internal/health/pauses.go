@@ -21,12 +21,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
 // OfPause returns the finding about a pause. cause comes from [pause.Cause].
 func OfPause(cause string, effect pause.Effect) Finding {
-	f := Of(v1alpha1.PoolSchedulePausedReason, pause.Join(cause, string(effect)))
+	f := Of(v1alpha1.PoolSchedulePausedReason, sentences.Join(cause, string(effect)))
 	if effect != pause.DelaysNothing {
 		f.Health = rules[f.Reason].WhileDelaying
 	}

@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -89,7 +90,7 @@ func (p Pool) ObstacleTo(d sizing.Decision, cluster *clusterv1.Cluster) *sizing.
 	paused := pause.Cause(cluster, p.Kind(), p)
 	switch {
 	case paused != "" && d.IsPaused():
-		return &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: pause.Join(paused, d.Obstacle.Message)}
+		return &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: sentences.Join(paused, d.Obstacle.Message)}
 	case paused != "":
 		return &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: paused}
 	case d.Obstacle == nil && d.WasPinned():

@@ -36,6 +36,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 )
 
 // A Machine is not examined during the first seconds of its start or deletion, so most Machines cost no request.
@@ -118,7 +119,7 @@ func (e *Explainer) explain(ctx context.Context, machine *clusterv1.Machine, fir
 	explanation.RecheckAfter = e.memory.untilNextRead(machine.UID, now)
 	explanation.IsError = explanation.IsError || seen.isError
 	if seen.quote != "" {
-		explanation.Cause = join(". ", explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))
+		explanation.Cause = sentences.Join(explanation.Cause, fmt.Sprintf("%s %s reports %s", ref.Kind, ref.Name, seen.quote))
 	}
 
 	switch {

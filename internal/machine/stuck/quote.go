@@ -26,6 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -48,7 +49,7 @@ func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 	for _, path := range statusPaths {
 		value, _, _ := unstructured.NestedFieldNoCopy(obj.Object, path...)
 		fields, _ := value.(map[string]any)
-		failures = append(failures, join(": ", text(fields, "failureReason"), text(fields, "failureMessage")))
+		failures = append(failures, sentences.JoinWith(": ", text(fields, "failureReason"), text(fields, "failureMessage")))
 		all, _ := fields["conditions"].([]any)
 		for _, item := range all {
 			c, _ := item.(map[string]any)
@@ -58,7 +59,7 @@ func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 			}
 			seen[conditionType] = true
 			isError = isError || errorWords.MatchString(text(c, "reason")) || text(c, "severity") == string(clusterv1.ConditionSeverityError)
-			description := join(": ", conditionType, text(c, "reason"), text(c, "message"))
+			description := sentences.JoinWith(": ", conditionType, text(c, "reason"), text(c, "message"))
 			switch {
 			case conditionType == clusterv1.ReadyCondition:
 				ready = description
@@ -71,7 +72,7 @@ func quote(obj *unstructured.Unstructured) (quoted string, isError bool) {
 	}
 
 	isError = isError || cmp.Or(failures...) != ""
-	details := join("; ", slices.Concat(failures, messages, reasons)...)
+	details := sentences.JoinWith("; ", slices.Concat(failures, messages, reasons)...)
 	if details == "" && obj.GetDeletionTimestamp() != nil {
 		return plainText(ready), isError // During a start, the Machine's own message has it.
 	}
@@ -91,11 +92,6 @@ func reportsProblem(c map[string]any) bool {
 func text(fields map[string]any, name string) string {
 	value, _ := fields[name].(string)
 	return value
-}
-
-// join joins the parts that are not empty.
-func join(separator string, parts ...string) string {
-	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), separator)
 }
 
 // plainText returns a text on one line, without characters that are not printable, and within the limit.

@@ -17,13 +17,13 @@ limitations under the License.
 package pause
 
 import (
-	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 )
 
 // Effect describes what a pause delays.
@@ -44,25 +44,14 @@ func Cause(cluster *clusterv1.Cluster, kind string, o metav1.Object) string {
 		causes = append(causes, "Cluster "+cluster.Name+" is paused")
 	}
 	if _, isPaused := o.GetAnnotations()[clusterv1.PausedAnnotation]; !isPaused {
-		return Join(causes...)
+		return sentences.Join(causes...)
 	}
 
 	own := kind + " " + o.GetName() + " is paused by the annotation " + clusterv1.PausedAnnotation
 	if record := Of(o); record != nil {
 		own = record.String()
 	}
-	return Join(append(causes, own)...)
-}
-
-// Join combines sentences, and omits empty and repeated ones.
-func Join(sentences ...string) string {
-	var kept []string
-	for _, sentence := range sentences {
-		if sentence != "" && !slices.Contains(kept, sentence) {
-			kept = append(kept, sentence)
-		}
-	}
-	return strings.Join(kept, ". ")
+	return sentences.Join(append(causes, own)...)
 }
 
 // String returns text such as "Paused by anna since 2026-12-21T12:00:00Z (suspected bug)". It names no object, so that

@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -82,7 +83,7 @@ func (e *examiner) pauseCause(h *Hosts) string {
 	for _, sp := range h.Schedules {
 		causes = append(causes, pause.Cause(nil, "ScheduledPool", sp))
 	}
-	return pause.Join(causes...)
+	return sentences.Join(causes...)
 }
 
 // delayOf explains why the manager has not acted on the current schedule, or returns nil. It needs no status.

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -268,7 +269,7 @@ func outdatedVersionWarnings(ctx context.Context, s Subject) string {
 			warnings = append(warnings, outdatedVersionWarning(c, crd.Labels))
 		}
 	}
-	return strings.Join(slices.DeleteFunc(warnings, func(text string) bool { return text == "" }), "; ")
+	return sentences.JoinWith("; ", warnings...)
 }
 
 // outdatedVersionWarning returns a warning if the contract labels of the CRD list a newer API version than

@@ -1,0 +1,29 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sentences
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+)
+
+func TestJoinOmitsEmptyAndRepeatedSentences(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(Join("", "It is paused", "", "Unpause it", "It is paused")).To(Equal("It is paused. Unpause it"))
+	g.Expect(Join("", "")).To(BeEmpty())
+}
