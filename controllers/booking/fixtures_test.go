@@ -20,10 +20,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -113,6 +115,11 @@ func (f *fixture) reconcile() ctrl.Result {
 	r := &Reconciler{Client: f.Client, Clock: f.clock, Recorder: f.recorder}
 	r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 		return f.nodeProblem, !f.isConnecting
+	}
+	r.readNode = func(context.Context, client.ObjectKey, string) (*corev1.Node, bool) {
+		node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: strings.Contains(f.nodeProblem, "is cordoned")}}
+		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+		return node, !f.isConnecting
 	}
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }
 	result, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "default", Name: f.booking.Spec.ClusterName}})

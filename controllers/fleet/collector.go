@@ -47,14 +47,9 @@ const (
 type NodeReader interface {
 	// WhyUnschedulable explains why a Node accepts no Pods. known is false if the Node cannot be read.
 	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (why string, known bool)
-}
-
-// nodeCache is a [NodeReader] that also returns the Nodes, which tells a cordon from a failure.
-type nodeCache interface {
+	// Cached returns the Node itself, which tells a cordon from a failure.
 	Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 }
-
-var _ nodeCache = &workload.Nodes{}
 
 // Collector is a Prometheus collector that measures the objects reconciled by the manager.
 type Collector struct {
@@ -68,7 +63,7 @@ type Collector struct {
 	// WatchFilterValue limits the metrics to objects with this watch filter label. It must match the value that
 	// the controllers use.
 	WatchFilterValue string
-	// Nodes finds the Nodes of pools that accept no Pods. If it is nil, Cluster API's count of Ready Nodes applies.
+	// Nodes finds the Nodes of pools that accept no Pods.
 	Nodes NodeReader
 	// Clock provides the time of a sample. It defaults to the real clock.
 	Clock clock.PassiveClock

@@ -34,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // Progress describes how far Cluster API has brought a pool toward its spec.replicas.
@@ -61,9 +60,9 @@ type Progress struct {
 	LastCreation, LastArrival time.Time
 	// Unschedulable describes the first Node that [Progress.ExcludeUnschedulable] excluded.
 	Unschedulable string
-	// Cordoned is the number of excluded Nodes that are Ready, but cordoned.
+	// Cordoned is the number of excluded Nodes that are Ready, but cordoned. [Progress.FindCordons] sets it.
 	Cordoned int32
-	// CordonedJoins holds the time at which each of these Nodes joined its cluster. Only [Progress.FindCordons] sets it.
+	// CordonedJoins holds the time at which each of these Nodes joined its cluster.
 	CordonedJoins []time.Time
 	// UnreadNodes is true if [Progress.ExcludeUnschedulable] could not read all Nodes.
 	UnreadNodes bool
@@ -101,11 +100,6 @@ func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason str
 			progress.excluded = append(progress.excluded, name)
 			progress.Unschedulable = cmp.Or(progress.Unschedulable, reason)
 		}
-
-		// A released embedding program may supply only this message. The manager recounts with FindCordons.
-		if reason == taints.DescribeCordon(name) {
-			progress.Cordoned++
-		}
 	}
 
 	schedulable := int32(len(progress.nodeNames) - len(progress.excluded))
@@ -114,7 +108,6 @@ func (progress *Progress) ExcludeUnschedulable(why func(node string) (reason str
 
 // FindCordons reads the Nodes that [Progress.ExcludeUnschedulable] has excluded, and notes those that are Ready, but cordoned.
 func (progress *Progress) FindCordons(read func(name string) (node *corev1.Node, known bool)) {
-	progress.Cordoned = 0
 	for _, name := range progress.excluded {
 		node, known := read(name)
 		if known && node.Spec.Unschedulable && util.IsNodeReady(node) {

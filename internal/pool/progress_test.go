@@ -23,17 +23,16 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-func TestCordonIsCountedOnceWithOrWithoutTheNodes(t *testing.T) {
+func TestFindCordonsCountsOnlyTheExcludedNodesThatAreReady(t *testing.T) {
 	g := NewWithT(t)
-	releasedReasons := map[string]string{
+	reasons := map[string]string{
 		"a": "Node a is cordoned: run `kubectl uncordon a` in the workload cluster to use it",
 		"b": "Node b is not Ready",
 	}
 	progress := Progress{ReadyNodes: 3, nodeNames: []string{"a", "b", "c"}}
 
-	progress.ExcludeUnschedulable(func(name string) (string, bool) { return releasedReasons[name], true })
+	progress.ExcludeUnschedulable(func(name string) (string, bool) { return reasons[name], true })
 	g.Expect(progress.ReadyNodes).To(BeEquivalentTo(1))
-	g.Expect(progress.Cordoned).To(BeEquivalentTo(1), "an embedding program may supply no Nodes")
 
 	progress.FindCordons(func(name string) (*corev1.Node, bool) {
 		node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: true}}

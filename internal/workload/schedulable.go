@@ -51,7 +51,7 @@ func whyUnschedulable(node *corev1.Node) string {
 	case !util.IsNodeReady(node):
 		return "Node " + node.Name + " is not Ready"
 	case node.Spec.Unschedulable:
-		return taints.DescribeCordon(node.Name)
+		return "Node " + node.Name + " is cordoned: run `kubectl uncordon " + node.Name + "` in the workload cluster to use it"
 	case key != "" || taints.IsHeld(node):
 		return "Node " + node.Name + " has the taint " + cmp.Or(key, v1alpha1.PendingTaint)
 	default:

@@ -220,8 +220,7 @@ type Reader struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
-	// ReadNode is optional. Without it, a cordoned Node counts as missing during a start.
-	ReadNode ReadNodeFunc
+	ReadNode         ReadNodeFunc
 	// KnownOutage is optional.
 	KnownOutage KnownOutageFunc
 	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
@@ -312,7 +311,7 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool)
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
-// missing until they can be read. If read is nil, a cordoned Node counts as missing during a start.
+// missing until they can be read.
 // Call it before [ComputeStatus], because [Observer.Observe] reads only the management cluster.
 func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
@@ -322,9 +321,7 @@ func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedula
 		if !p.clusterIsUnwatched { // The manager never connects to a Cluster that its watch filter excludes.
 			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node) })
 		}
-		if read != nil {
-			p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
-		}
+		p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
 
 		if p.unreachable { // Cluster API has lost its connection, so no Node is known to be Ready.
 			p.ReadyNodes = 0

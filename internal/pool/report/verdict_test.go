@@ -257,7 +257,10 @@ func TestReadVariablesJudgesAPoolWithoutAScheduledPool(t *testing.T) {
 			f := newFixture(t)
 			f.sp.Spec.MachineDeployment = "other"
 			test.change(f)
-			reader := Reader{Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true, WhyUnschedulable: f.whyUnschedulable}
+			reader := Reader{
+				Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true,
+				WhyUnschedulable: f.whyUnschedulable, ReadNode: f.readNode,
+			}
 			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{Last: v1alpha1.PoolStatus{Outcome: &v1alpha1.Outcome{WantedNodes: 2}}})
 			f.g.Expect(err).NotTo(HaveOccurred())
 			f.g.Expect(found.Health.String() + "/" + found.Reason).To(Equal(test.want))
