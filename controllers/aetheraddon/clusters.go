@@ -62,7 +62,7 @@ type fleet struct {
 func (r *Reconciler) readFleet(ctx context.Context, addon *v1alpha1.AetherAddon) (*fleet, error) {
 	var patchErr error
 	if addon.DeletionTimestamp.IsZero() { // Validate the patches before any Cluster receives them.
-		_, patchErr = r.renderer().Install(addon.Spec.AetherSpec)
+		_, patchErr = r.Renderer.Install(addon.Spec.AetherSpec)
 	}
 
 	f, err := r.buildFleet(ctx, r.Client, addon, patchErr)

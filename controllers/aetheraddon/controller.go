@@ -46,7 +46,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -76,7 +75,7 @@ type Reconciler struct {
 	Recorder record.EventRecorder
 	// Release identifies the Aether manifests and default images of this build of the provider.
 	Release string
-	// Renderer is used to validate spec.patches. If nil, a Renderer for the default images is used.
+	// Renderer is used to validate spec.patches.
 	Renderer *aether.Renderer
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label
 	// has this value. If it is empty, all objects are reconciled.
@@ -85,7 +84,7 @@ type Reconciler struct {
 	// lets a replacement AetherAddon take over its Clusters.
 	HandoverTime time.Duration
 
-	progress *status.Combiner // A pointer keeps the Reconciler comparable.
+	progress status.Combiner
 }
 
 // Reconcile advances the rollout of one AetherAddon and updates its status.
@@ -125,16 +124,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	f.setStatus(writeErr)
 	result := ctrl.Result{RequeueAfter: requeue.After(time.Now(), f.handoverDeadline)}
 	result = status.SetStalled(addon, result)
-	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, r.progress, ownedStatus, original, addon, result)
+	result, statusErr := status.WriteCombined(ctx, status.Writer{Client: r.Client, Recorder: r.Recorder}, &r.progress, ownedStatus, original, addon, result)
 	return result, errors.Join(writeErr, statusErr)
-}
-
-// renderer returns r.Renderer, or a new default Renderer if none is set.
-func (r *Reconciler) renderer() *aether.Renderer {
-	if r.Renderer != nil {
-		return r.Renderer
-	}
-	return aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
 }
 
 // applyChanges writes the AetherInstallations of the next batch of Clusters and emits Events for them.

@@ -32,8 +32,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 )
 
 // stored holds the objects of a namespace.
@@ -90,7 +91,8 @@ func (s *stored) serve(g Gomega) client.WithWatch {
 }
 
 func newReconciler(cached client.Client, live client.Reader) *Reconciler {
-	return &Reconciler{Client: cached, APIReader: live, Recorder: &record.FakeRecorder{}, Release: "r1", progress: &status.Combiner{}}
+	renderer := aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
+	return &Reconciler{Client: cached, APIReader: live, Recorder: &record.FakeRecorder{}, Release: "r1", Renderer: renderer}
 }
 
 // reconcile reconciles the AetherAddon, and returns the AetherInstallation that r.Client then has.

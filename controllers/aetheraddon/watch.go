@@ -34,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // debounceDelay postpones a reconcile, so that simultaneous changes to many Clusters cause one reconcile
@@ -43,8 +42,6 @@ const debounceDelay = 100 * time.Millisecond
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.progress = &status.Combiner{}
-	r.Renderer = r.renderer() // Keep one Renderer, so that its cache is reused across reconciles.
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	inNamespace := queue.EnqueueAfter(debounceDelay, r.addonsInNamespace)

@@ -47,7 +47,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent/manifests"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
@@ -76,7 +75,7 @@ type Reconciler struct {
 	Clusters workload.Clusters
 	// Recorder emits Events on AetherInstallations.
 	Recorder record.EventRecorder
-	// Renderer renders Aether's manifests. It defaults to a renderer for this build's images.
+	// Renderer renders Aether's manifests.
 	Renderer *aether.Renderer
 	// WatchFilterValue restricts the controller to objects whose cluster.x-k8s.io/watch-filter label
 	// has this value. If it is empty, all objects are reconciled.
@@ -152,10 +151,6 @@ const (
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) (err error) {
-	if r.Renderer == nil {
-		r.Renderer = aether.NewRenderer(manifests.Files, manifests.ReleaseFor, manifests.Source, manifests.Version, nil)
-	}
-
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), ctrl.LoggerFrom(ctx).WithValues("controller", controllerName), r.WatchFilterValue)
 	r.controller, err = ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).

@@ -82,7 +82,7 @@ type Reconciler struct {
 	// whyUnschedulable and readNode read one Node through Nodes.
 	whyUnschedulable report.WhyUnschedulableFunc
 	readNode         report.ReadNodeFunc
-	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
+	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive.
 	awaitsNodes func(client.ObjectKey) bool
 	// knownOutage is optional.
 	knownOutage report.KnownOutageFunc

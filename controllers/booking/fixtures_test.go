@@ -20,12 +20,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -42,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // evening is outside the office hours of the fixture.
@@ -116,11 +115,7 @@ func (f *fixture) reconcile() ctrl.Result {
 	r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 		return f.nodeProblem, !f.isConnecting
 	}
-	r.readNode = func(context.Context, client.ObjectKey, string) (*corev1.Node, bool) {
-		node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: strings.Contains(f.nodeProblem, "is cordoned")}}
-		node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
-		return node, !f.isConnecting
-	}
+	r.readNode = workloadtest.UnknownNodes{}.Cached
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }
 	result, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "default", Name: f.booking.Spec.ClusterName}})
 	f.g.Expect(err).NotTo(HaveOccurred())

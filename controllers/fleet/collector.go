@@ -65,7 +65,7 @@ type Collector struct {
 	WatchFilterValue string
 	// Nodes finds the Nodes of pools that accept no Pods.
 	Nodes NodeReader
-	// Clock provides the time of a sample. It defaults to the real clock.
+	// Clock provides the time of a sample.
 	Clock clock.PassiveClock
 	// OmitObjectNames exports machine time, the unusable share and the next size by kind and Cluster, which bounds the number of series.
 	OmitObjectNames bool
@@ -107,7 +107,7 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 	}
 
 	s := c.latest.Load()
-	if s == nil || c.now().Sub(s.at) >= maxGap {
+	if s == nil || c.Clock.Now().Sub(s.at) >= maxGap {
 		if s = c.takeSample(context.Background()); s == nil {
 			return
 		}
@@ -126,13 +126,6 @@ func (c *Collector) Collect(metrics chan<- prometheus.Metric) {
 func (c *Collector) Start(ctx context.Context) error {
 	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) { c.takeSample(ctx) }, sampleInterval)
 	return nil
-}
-
-func (c *Collector) now() time.Time {
-	if c.Clock == nil {
-		return time.Now()
-	}
-	return c.Clock.Now()
 }
 
 // takeSample measures the fleet, and adds the time since the previous sample to the counters. It returns nil if the

@@ -96,14 +96,14 @@ func (c *Collector) read(ctx context.Context) (*snapshot, error) {
 
 	s := &snapshot{filter: c.WatchFilterValue}
 	for _, list := range lists {
-		err := availability.Reader(c.Reader).List(ctx, list, client.UnsafeDisableDeepCopy)
+		err := c.Reader.List(ctx, list, client.UnsafeDisableDeepCopy)
 		if availability.Ignore(err) != nil && !meta.IsNoMatchError(err) {
 			return nil, fmt.Errorf("reading a %T from the cache: %w", list, err)
 		}
 		s.incomplete = s.incomplete || (err != nil && (list == &machines || list == &clusterList))
 	}
 
-	s.Now = c.now()
+	s.Now = c.Clock.Now()
 	s.total = len(scheduled.Items) + len(schedules.Items) + len(shared.Items) + len(gates.Items) + len(addons.Items)
 	s.revision = revisionOf(schedules.Items) + revisionOf(shared.Items) + revisionOf(overrides.Items) + revisionOf(clusterList.Items)
 	s.bookingRevisions = revisionsByCluster(bookingList.Items)

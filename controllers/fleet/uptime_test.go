@@ -24,6 +24,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	dto "github.com/prometheus/client_model/go"
+	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -58,7 +59,7 @@ func TestCollectorAccumulatesUptimeOnlyWhileLeading(t *testing.T) {
 		} {
 			g := NewWithT(t)
 			leads, stop := context.WithTimeout(t.Context(), time.Minute+time.Second)
-			g.Expect((&Collector{Reader: row.there}).Start(leads)).To(Succeed())
+			g.Expect((&Collector{Reader: row.there, Clock: clock.RealClock{}}).Start(leads)).To(Succeed())
 			stop()
 			time.Sleep(time.Hour)
 			for state, seconds := range map[string]float64{"on": row.on, "off": row.off} {

@@ -103,7 +103,7 @@ func TestReconcileWritesNode(t *testing.T) {
 				},
 			}).Build()
 			r := &Reconciler{Client: management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: &nodes.Keeper{
-				APIReader: management, Recorder: record.NewFakeRecorder(10),
+				PendingGates: workloadtest.NoPendingGates, APIReader: management, Recorder: record.NewFakeRecorder(10),
 			}}
 			workloadtest.Connect(&r.Nodes.Nodes, client.ObjectKeyFromObject(cluster), remote)
 			g.Expect(r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)})).Error().NotTo(HaveOccurred())

@@ -31,7 +31,7 @@ import (
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
 func WithoutManager(r *Reconciler) *Reconciler {
-	r.connectParts(r.APIReader)
+	r.connectParts()
 	r.observer.Objects.Watcher.Start = func(client.Object) error { return nil }
 	return r
 }

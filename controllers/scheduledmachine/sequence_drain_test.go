@@ -18,7 +18,9 @@ package scheduledmachine_test
 
 import (
 	"cmp"
+	"context"
 	"errors"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -30,10 +32,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // clusterKind determines who drains the Node: Cluster API, or else the manager.
@@ -44,13 +45,24 @@ const (
 	withoutControlPlane
 )
 
-// nodesToDrain returns the manager's access to the Nodes that it drains, or nil if Cluster API drains them. The manager
-// would normally detect that case by a control plane Machine, but the in-memory server holds only one Machine.
-func (w *world) nodesToDrain() *workload.Nodes {
-	if w.kind == withControlPlane {
-		return nil
+// controlPlaneClient lists a control plane Machine if the kind of Cluster has one. The fake server holds only one Machine.
+type controlPlaneClient struct {
+	client.Client
+	kind clusterKind
+}
+
+func (c controlPlaneClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	machines, isMachines := list.(*clusterv1.MachineList)
+	selectsControlPlane := slices.ContainsFunc(options, func(option client.ListOption) bool {
+		required, _ := option.(client.HasLabels)
+		return slices.Contains(required, clusterv1.MachineControlPlaneLabel)
+	})
+	if !isMachines || !selectsControlPlane || c.kind != withControlPlane {
+		return c.Client.List(ctx, list, options...)
 	}
-	return workloadtest.Connect(&workload.Nodes{}, clusterKey, w.workload)
+
+	machines.Items = []clusterv1.Machine{{}}
+	return nil
 }
 
 func (w *world) reportMissingControlPlane() {

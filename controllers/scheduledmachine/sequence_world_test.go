@@ -46,6 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
@@ -162,17 +163,19 @@ func (w *world) startManager() {
 	clear(w.stale)
 	w.frozen = false
 	live := countingClient{Client: w.management, requests: &w.requests}
-	cached := countingClient{Client: laggingClient{w.management, w.stale}, requests: &w.requests, isCached: true}
+	cached := countingClient{Client: controlPlaneClient{laggingClient{w.management, w.stale}, w.kind}, requests: &w.requests, isCached: true}
 	recorder := countingRecorder{requests: &w.requests, reasons: &w.eventReasons}
 	statusCache := status.NewWriteCache()
-	keeper := &nodes.Keeper{APIReader: live, Recorder: recorder, StatusCache: statusCache}
+	keeper := &nodes.Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: live, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
 	writer := status.Writer{Client: cached, Live: live, Cache: statusCache, Recorder: recorder}
 	tainter := &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: live, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},
-			Nodes: w.nodesToDrain(), RecordInitialTaints: tainter.RecordInitialTaints,
+			Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, w.workload), RecordInitialTaints: tainter.RecordInitialTaints,
+			Answers:                func(context.Context, client.ObjectKey) (bool, time.Time) { return true, time.Now() },
+			DeletePredecessorNodes: func(context.Context, *v1alpha1.ScheduledMachine) error { return nil },
 		}), watches: append([]string{"MachineDeployment"}, managementKinds...)},
 		{Reconciler: tainter, minDelay: time.Minute,
 			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},

@@ -38,7 +38,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
@@ -82,24 +81,19 @@ const controllerName = "scheduledmachine"
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	mgr, err := availability.For(ctx, mgr, &r.Client)
-	if err != nil {
-		return err
-	}
-
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	filter := predicates.ResourceHasFilterLabel(mgr.GetScheme(), log, r.WatchFilterValue)
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
-	r.connectParts(mgr.GetAPIReader())
-	r.observer.Explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
+	r.connectParts()
+	r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.actor.Writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
 	if options.LogConstructor == nil {
 		options.LogConstructor = logConstructor(mgr.GetLogger())
 	}
 
-	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledMachine{})
+	reconciler := overrides.DeletingOrphans(r, r.Client, r.APIReader, &v1alpha1.ScheduledMachine{})
 	c, err := requeue.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
@@ -121,22 +115,17 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return c.Watch(source.Kind(mgr.GetCache(), kind, r.enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
 
-	if r.Nodes == nil {
-		return nil
-	}
 	return r.Nodes.Attach(c, r.actor.Writes.Workers)
 }
 
 // connectParts passes the exported fields to the parts that use them.
-func (r *Reconciler) connectParts(apiReader client.Reader) {
+func (r *Reconciler) connectParts() {
 	r.observer = observe.Observer{
 		Objects:          providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &providers.Watcher{}, Shared: &providers.SharedReads{}},
+		Drainer:          &drain.Drainer{Nodes: r.Nodes, APIReader: r.APIReader},
 		WatchFilterValue: r.WatchFilterValue,
 	}
 
-	if r.Nodes != nil {
-		r.observer.Drainer = &drain.Drainer{Nodes: r.Nodes, APIReader: apiReader}
-	}
 	r.actor = act.Actor{
 		Observer: &r.observer, Client: r.Client, Recorder: r.Recorder, Clock: r.Clock, StoreFailure: r.storeFailure,
 		Answers: r.Answers, DeletePredecessorNodes: r.DeletePredecessorNodes, RecordInitialTaints: r.RecordInitialTaints, Nodes: r.Nodes,

@@ -45,12 +45,15 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fakeindex"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // The pools of v0.1.2 have a daily window from 08:00 to 12:36 UTC, which has just closed.
@@ -74,26 +77,10 @@ func readStored[T client.Object](t *testing.T, name string, o T) T {
 	return o
 }
 
-// indexingManager registers the indexes of a controller with a fake client.
-type indexingManager struct {
-	ctrl.Manager
-	builder *fake.ClientBuilder
-}
-
-func (m indexingManager) GetFieldIndexer() client.FieldIndexer { return m }
-
-func (m indexingManager) IndexField(_ context.Context, o client.Object, name string, values client.IndexerFunc) error {
-	m.builder.WithIndex(o, name, values)
-	return nil
-}
-
 func loadPool(t *testing.T, name string, others ...client.Object) storedPool {
-	g, scheme := NewWithT(t), runtime.NewScheme()
-	g.Expect(errors.Join(v1alpha1.AddToScheme(scheme), clusterv1.AddToScheme(scheme))).To(Succeed())
 	s := storedPool{t: t, pool: readStored(t, name+"-pool", &clusterv1.MachineDeployment{}), schedule: readStored(t, name+"-scheduledpool", &v1alpha1.ScheduledPool{})}
-	b := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(s.pool, s.schedule).WithReturnManagedFields().
+	b := fakeindex.NewClientBuilder(runtime.NewScheme()).WithStatusSubresource(s.pool, s.schedule).WithReturnManagedFields().
 		WithObjects(readStored(t, filepath.Dir(name)+"/cluster", &clusterv1.Cluster{}), s.pool, s.schedule).WithObjects(others...)
-	g.Expect(schedules.AddIndexes(t.Context(), indexingManager{builder: b})).To(Succeed())
 	s.Client = b.Build()
 	return s
 }
@@ -101,7 +88,10 @@ func loadPool(t *testing.T, name string, others ...client.Object) storedPool {
 // sizeAt reconciles the pool at a time, and returns its replicas and bounds.
 func (s storedPool) sizeAt(now time.Time) string {
 	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.pool)
-	r := &scaling.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: s.settlingTime}
+	r := &scaling.Reconciler{
+		Client: s.Client, APIReader: s.Client, Nodes: workloadtest.UnknownNodes{},
+		Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), SettlingTime: s.settlingTime,
+	}
 	for range 5 { // Each write would trigger another reconcile.
 		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 	}
@@ -306,6 +296,9 @@ var (
 func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.ScheduledPoolStatus {
 	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.schedule)
 	r := &poolstatus.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
+	remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
+	cluster := client.ObjectKey{Namespace: s.pool.Namespace, Name: s.pool.Spec.ClusterName}
+	r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, cluster, remote), APIReader: s.Client, Recorder: r.Recorder}
 	r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
 	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) { return "", true }
 	g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())

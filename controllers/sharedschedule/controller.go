@@ -41,7 +41,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
@@ -76,11 +75,6 @@ type Reconciler struct {
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	mgr, err := availability.For(ctx, mgr, &r.Client)
-	if err != nil {
-		return err
-	}
-
 	log := ctrl.LoggerFrom(ctx).WithValues("controller", controllerName)
 	recount := queue.EnqueueAfter(recountDelay, referencedSchedules)
 	return ctrl.NewControllerManagedBy(mgr).
@@ -116,14 +110,14 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 
+	users, err := r.countUsers(ctx, req.NamespacedName)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+
 	before, now := s.DeepCopy(), r.Clock.Now()
 	computeStatus(objects, now)
-	if users, err := r.countUsers(ctx, req.NamespacedName); err != nil {
-		// A retry would not help: the cache only fails if a program that embeds this controller omits its indexes.
-		ctrl.LoggerFrom(ctx).Error(err, "Failed to count the users of a SharedSchedule")
-	} else {
-		s.Status.Users = &users
-	}
+	s.Status.Users = &users
 
 	coverageChanges := setCoverage(s, now)
 	result := status.SetStalled(s, util.LowestNonZeroResult(requeueAt(s.Status.NextTransitionTime.Time, now), requeueAt(coverageChanges, now)))

@@ -29,10 +29,10 @@ import (
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fakeindex"
 )
 
 func TestComputeStatusReportsScheduleState(t *testing.T) {
@@ -87,7 +87,7 @@ func TestReconcileKeepsAnExpiredOverrideForTheLongestGracePeriod(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office.sharedschedule"},
 		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStarted, Until: metav1.NewTime(end)},
 	}
-	c := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s, override).WithStatusSubresource(s).Build()
+	c := fakeindex.NewClientBuilder(scheme).WithObjects(s, override).WithStatusSubresource(s).Build()
 	for _, row := range []struct {
 		after, again time.Duration
 		exists       bool
@@ -116,7 +116,7 @@ func TestReconcileWarnsOnceBeforeAndAfterAListRunsOut(t *testing.T) {
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "holidays", UID: "1"},
 		Spec:       v1alpha1.Schedule{Exceptions: []v1alpha1.Exception{{From: "2027-12-26", Active: new(false)}}},
 	}
-	c, recorder := fake.NewClientBuilder().WithScheme(scheme).WithObjects(s).WithStatusSubresource(s).Build(), record.NewFakeRecorder(10)
+	c, recorder := fakeindex.NewClientBuilder(scheme).WithObjects(s).WithStatusSubresource(s).Build(), record.NewFakeRecorder(10)
 	for _, row := range []struct {
 		left, requeue time.Duration
 		reason        string

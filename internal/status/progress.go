@@ -63,7 +63,7 @@ type pendingStatus struct{ since, due time.Time }
 func (c *Combiner) Delay(before, updated Object, now time.Time) time.Duration {
 	key := client.ObjectKeyFromObject(updated)
 	Publish(updated, now)
-	if limit := longestDelay(before, updated); c != nil && limit > 0 && Differs(before, updated) {
+	if limit := longestDelay(before, updated); limit > 0 && Differs(before, updated) {
 		_, isMachine := updated.(*v1alpha1.ScheduledMachine)
 		if delay := c.postpone(key, now, limit, isMachine && limit == progressDelay); delay > 0 {
 			return delay
@@ -119,9 +119,6 @@ func (c *Combiner) Remaining(key client.ObjectKey, now time.Time) time.Duration 
 
 // Forget drops the state of an object that is no longer reconciled.
 func (c *Combiner) Forget(key client.ObjectKey) {
-	if c == nil {
-		return
-	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	delete(c.pending, key)

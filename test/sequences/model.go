@@ -39,6 +39,7 @@ import (
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // modelName is the name of the model's Cluster and pool.
@@ -106,11 +107,12 @@ func (m *model) restartManager() {
 	m.reported = 0
 	c := managerClient{m.store, &m.setup.unreadable}
 	m.scaler = &scaling.Reconciler{
-		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: SettlingTime, Nodes: m,
+		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, SettlingTime: SettlingTime, Nodes: m,
 	}
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
+		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode, ListNodes: workloadtest.UnknownNodes{}.List,
+		AwaitsNodes: func(client.ObjectKey) bool { return false },
 	}
 }
 

@@ -33,6 +33,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // inject performs an event that only the model supports. It returns the replicas that the action has set, or the zero
@@ -214,7 +215,10 @@ func (m *model) checkCopy(ctx context.Context) error {
 	separate.put(&clusterv1.Cluster{ObjectMeta: m.user.named(modelName)})
 	separate.put(md)
 	for _, now := range []time.Time{m.setup.Now, m.setup.Now.Add(time.Hour)} {
-		r := &scaling.Reconciler{Client: separate, Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), ScheduledPools: true, SettlingTime: SettlingTime}
+		r := &scaling.Reconciler{
+			Client: separate, APIReader: separate, Nodes: workloadtest.UnknownNodes{},
+			Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), SettlingTime: SettlingTime,
+		}
 		if _, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(md)}); err != nil {
 			return err
 		}

@@ -64,7 +64,7 @@ const ControllerName = "topologytaints"
 // Report the state of a Node's taints in the conditions of its Machine.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch
 
-// Reconciler applies the taints declared in a Cluster's topology to the Node of each Machine.
+// Reconciler applies the taints of ScheduledPools and of a Cluster's topology to the Node of each Machine.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -73,9 +73,6 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
 	// it is empty, all objects are reconciled.
 	WatchFilterValue string
-	// ScheduledPools makes the controller apply the taints of ScheduledPools too. It requires the indexes and the other
-	// controllers that controllers.Setup adds.
-	ScheduledPools bool
 	// IgnoreVariable makes the controller add no taints from the variable. It keeps those that it applied earlier.
 	IgnoreVariable bool
 }
@@ -87,10 +84,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	ofCluster := index.MachinesOfCluster(r.Client, isEligibleMachine)
 	mayInherit := predicate.NewPredicateFuncs(func(o client.Object) bool { return r.mayInheritTaints(ctx, o) })
 	b := ctrl.NewControllerManagedBy(mgr)
-	if r.ScheduledPools {
-		for _, kind := range []client.Object{&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}} {
-			b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(declared.PoolChanged))
-		}
+	for _, kind := range []client.Object{&clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}} {
+		b = b.Watches(kind, handler.EnqueueRequestsFromMapFunc(r.machinesOf), builder.WithPredicates(declared.PoolChanged))
 	}
 	return r.Nodes.Build(b.
 		Named(ControllerName).

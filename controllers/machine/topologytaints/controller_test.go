@@ -81,7 +81,7 @@ func TestReconcileRemovesUndeclaredTaintsAfterWaitingForLimiter(t *testing.T) {
 		},
 	}).Build()
 	r = &Reconciler{Client: management, Nodes: &nodes.Keeper{
-		APIReader: management, Recorder: record.NewFakeRecorder(10),
+		PendingGates: workloadtest.NoPendingGates, APIReader: management, Recorder: record.NewFakeRecorder(10),
 	}}
 	workloadtest.Connect(&r.Nodes.Nodes, client.ObjectKeyFromObject(cluster), workload)
 	queue := workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[reconcile.Request]())
@@ -132,7 +132,7 @@ func newMember(t *testing.T, tainted metav1.Condition, variables ...clusterv1.Cl
 	management := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(machine).WithObjects(cluster, machine).
 		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).Build()
 	m := &member{t: t, machine: machine, workload: fake.NewClientBuilder().WithObjects(node).Build(), Reconciler: &Reconciler{
-		Client: management, ScheduledPools: true, Nodes: &nodes.Keeper{APIReader: management, Recorder: &record.FakeRecorder{}},
+		Client: management, Nodes: &nodes.Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: management, Recorder: &record.FakeRecorder{}},
 	}}
 	workloadtest.Connect(&m.Nodes.Nodes, client.ObjectKeyFromObject(cluster), m.workload)
 	return m

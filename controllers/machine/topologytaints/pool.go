@@ -32,7 +32,7 @@ import (
 // readSources reads the pool of a Machine and its ScheduledPools. The caller adds the Cluster.
 func (r *Reconciler) readSources(ctx context.Context, machine *clusterv1.Machine) (declared.Sources, error) {
 	s := declared.Sources{Member: machine, IgnoreVariable: r.IgnoreVariable}
-	if !r.ScheduledPools || index.OfScheduledMachine(machine) {
+	if index.OfScheduledMachine(machine) {
 		return s, nil
 	}
 
@@ -42,7 +42,7 @@ func (r *Reconciler) readSources(ctx context.Context, machine *clusterv1.Machine
 		s.Schedules, err = schedules.Schedules(ctx, pool.Indexed(r.Client), p)
 	}
 
-	// The releases without ScheduledPools have no permission to read MachinePools, and must still remove taints.
+	// Without the CRD of ScheduledPools, a pool that cannot be read declares no taints, so they can still be removed.
 	s.IsPoolUnknown = !found && isPoolMember(machine) && availability.IsInstalled(r.Client, &v1alpha1.ScheduledPool{})
 	return s, availability.Ignore(err)
 }

@@ -18,7 +18,6 @@ package scaling
 
 import (
 	"bytes"
-	"errors"
 	"os/exec"
 	"strings"
 	"testing"
@@ -26,19 +25,16 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	"k8s.io/klog/v2/textlogger"
 	clocktesting "k8s.io/utils/clock/testing"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // loggedPool is a fixture for tests of the log. Its pool has had 3 replicas since noon, set by the dayShift schedule.
@@ -53,13 +49,8 @@ type loggedPool struct {
 func newLoggedPool(t *testing.T) *loggedPool {
 	p := &loggedPool{t: t, g: NewWithT(t), events: record.NewFakeRecorder(100), hours: DayShift("hours")}
 	f := NewFixture(3)
-	scheme := runtime.NewScheme()
-	p.g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
-	objects := NewClientBuilder(p.g).WithScheme(scheme).WithObjects(f.MD, f.Cluster, p.hours).WithStatusSubresource(f.MD)
-	for _, kind := range []client.Object{&v1alpha1.Booking{}, &v1alpha1.ScheduledPool{}, &clusterv1.Machine{}} {
-		objects.WithIndex(kind, pool.IndexName, schedules.IndexKeys)
-	}
-	p.Reconciler = Reconciler{Client: objects.Build(), Recorder: p.events, ScheduledPools: true, SettlingTime: time.Minute}
+	c := NewClientBuilder().WithObjects(f.MD, f.Cluster, p.hours).WithStatusSubresource(f.MD).Build()
+	p.Reconciler = Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: p.events, SettlingTime: time.Minute}
 	p.queryAt(0)
 	p.queryAt(time.Minute)
 	return p

@@ -40,10 +40,6 @@ const staleRetry = time.Second
 // It precedes each removal, because the timers of a manager that was frozen or has lost its
 // connection fire before its cache catches up. The resourceVersion of each write protects the pool and its Machines.
 func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) error {
-	if r.APIReader == nil {
-		return nil
-	}
-
 	live := inputs.Live(r.Client, r.confirmations.Reader(r.APIReader)) // Concurrent reconciles share their requests.
 	cluster, err := inputs.ReadCluster(ctx, live, o.Cluster.Namespace, o.Cluster.Name)
 	if err != nil {

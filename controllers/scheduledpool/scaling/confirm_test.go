@@ -23,18 +23,15 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
@@ -61,16 +58,12 @@ func TestReconcileLowersTheReplicasOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			f := NewFixture(3)
-			scheme := runtime.NewScheme()
-			g.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 			newClient := func(more ...client.Object) client.Client {
-				return NewClientBuilder(g).WithScheme(scheme).WithObjects(f.MD, f.Cluster, newSchedule("morning", "12:00")).WithObjects(more...).
-					WithIndex(booking, pool.IndexName, schedules.IndexKeys).
-					WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).WithIndex(&clusterv1.Machine{}, pool.IndexName, schedules.IndexKeys).Build()
+				return NewClientBuilder().WithObjects(f.MD, f.Cluster, newSchedule("morning", "12:00")).WithObjects(more...).Build()
 			}
 			r := Reconciler{
 				Client: newClient(), APIReader: newClient(row.uncached...), confirmations: &memo.Requests{},
-				Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon), ScheduledPools: true,
+				Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon), Nodes: workloadtest.UnknownNodes{},
 			}
 			key := client.ObjectKeyFromObject(f.MD)
 

@@ -60,7 +60,7 @@ import (
 // Emit Events when a pool is scaled or its schedule cannot be applied.
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 
-// Reconciler scales pools according to their schedules. By default, it follows only the schedule variable.
+// Reconciler scales pools according to their schedules.
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -71,18 +71,14 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to pools whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, all pools are reconciled.
 	WatchFilterValue string
-	// ScheduledPools makes the controller follow ScheduledPools too. It requires the indexes and the other
-	// controllers that controllers.Setup adds.
-	ScheduledPools bool
 	// IgnoreVariable makes the controller treat the schedule variable as unset.
 	IgnoreVariable bool
 	// SettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. With zero, it
 	// shrinks at once.
 	SettlingTime time.Duration
-	// APIReader confirms the inputs of a removal without the cache. SetupWithManager defaults it to that of the manager.
+	// APIReader confirms the inputs of a removal without the cache.
 	APIReader client.Reader
-	// Nodes lets a scale-down remove cordoned Nodes first. It is optional. It is no function, because exp/pools
-	// exports this struct, which must stay comparable.
+	// Nodes lets a scale-down remove cordoned Nodes first.
 	Nodes interface {
 		Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 	}
@@ -95,12 +91,7 @@ type Reconciler struct {
 }
 
 // reader returns the reader for the functions of package pool.
-func (r *Reconciler) reader() client.Reader {
-	if r.ScheduledPools {
-		return pool.Indexed(r.Client)
-	}
-	return r.Client
-}
+func (r *Reconciler) reader() client.Reader { return pool.Indexed(r.Client) }
 
 // Reconcile scales one MachineDeployment or reports why it cannot, and requeues at the next schedule
 // transition.
@@ -200,29 +191,24 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	in.ManagerDrains = len(sources) > 0 && r.managerDrains(ctx, cluster, p)
 	o := decide.Observe(cluster, p, machines, in)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
-	if r.Nodes != nil {
-		o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(ctx, p.ClusterKey(), name) }
-	}
+	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(ctx, p.ClusterKey(), name) }
 	return o, nil
 }
 
-// managerDrains reports whether the manager must drain the surplus Nodes of a pool before it lowers the replicas. That needs
-// the controller poolnodes. The provider of a MachinePool chooses the hosts itself, so no Node can be drained in advance.
+// managerDrains reports whether the manager must drain the surplus Nodes of a pool before it lowers the replicas.
+// The provider of a MachinePool chooses the hosts itself, so no Node can be drained in advance.
 func (r *Reconciler) managerDrains(ctx context.Context, cluster *clusterv1.Cluster, p pool.Pool) bool {
-	return r.ScheduledPools && !p.IsMachinePool() && risks.MaySkipDrain(ctx, cluster, r.lookups)
+	return !p.IsMachinePool() && risks.MaySkipDrain(ctx, cluster, r.lookups)
 }
 
 // readSources evaluates the schedules of a pool: its ScheduledPools, and the ClusterClass variable named schedule.
 // If a kind that they need is unavailable, a scheduled pool gets a source with a problem, so it does not shrink.
-func (r *Reconciler) readSources(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster, p pool.Pool, now time.Time) (sources []sizing.Source, err error) {
+func (r *Reconciler) readSources(ctx context.Context, c client.Reader, cluster *clusterv1.Cluster, p pool.Pool, now time.Time) ([]sizing.Source, error) {
 	evaluator := &schedules.Evaluator{Reader: c, Now: now}
-	var unreadable string
-	if r.ScheduledPools {
-		sources, err = evaluator.Sources(ctx, p)
-		unreadable, err = availability.Split(err)
-		if err != nil {
-			return nil, err
-		}
+	sources, err := evaluator.Sources(ctx, p)
+	unreadable, err := availability.Split(err)
+	if err != nil {
+		return nil, err
 	}
 
 	if !r.IgnoreVariable {

@@ -39,14 +39,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
+
+// withReaders completes a Reconciler with an API server that equals its cache, and with Nodes that cannot be read.
+func withReaders(r Reconciler) *Reconciler {
+	r.APIReader = r.Client
+	r.Nodes = workloadtest.UnknownNodes{}
+	return &r
+}
 
 // reconcileWithBrokenWebhook reconciles a pool that should be scaled, while every attempt to scale it fails.
 func reconcileWithBrokenWebhook(t *testing.T, r Reconciler) (*clusterv1.MachineDeployment, error) {
 	g, f := NewWithT(t), NewFixture(1)
 	f.InTopology(AlwaysFive)
-	r.Clock, r.Client = clock.RealClock{}, clientWithBrokenWebhook(g, f)
-	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
+	r.Clock, r.Client = clock.RealClock{}, clientWithBrokenWebhook(f)
+	_, err := withReaders(r).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
 	return f.MD, err
 }
@@ -67,7 +75,7 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 	g, f, events := NewWithT(t), NewFixture(6).WithMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
 	f.InTopology(AlwaysFive)
 	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.Machines[0].ObjectMeta)
-	objects := NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
+	objects := NewClientBuilder().WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
 	for i := range f.Machines {
 		f.Machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
 		objects.WithObjects(&f.Machines[i])
@@ -78,7 +86,7 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 		},
 	}).Build()}
 
-	_, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
+	_, err := withReaders(r).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
 
 	g.Expect(err).To(HaveOccurred())
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
@@ -95,10 +103,10 @@ func TestReconcileReportsABlockedScaleUpOfAPoolWithOnlyTheVariable(t *testing.T)
 		Type: clusterv1.ScalingUpCondition, Status: metav1.ConditionTrue, Reason: clusterv1.ScalingUpReason,
 		Message: "Scaling up from 0 to 5 replicas:\n* Blocked because HostMachineTemplate does not exist",
 	})
-	r := Reconciler{Recorder: events, Clock: clock.RealClock{}, Client: NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).Build()}
+	r := Reconciler{Recorder: events, Clock: clock.RealClock{}, Client: NewClientBuilder().WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).Build()}
 
 	for range 2 { // The first reconcile only stores the scheduled size.
-		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})).Error().NotTo(HaveOccurred())
+		g.Expect(withReaders(r).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})).Error().NotTo(HaveOccurred())
 	}
 
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())
@@ -116,14 +124,14 @@ func TestReconcileHonorsTheWatchFilterAndTheFeatureGate(t *testing.T) {
 func TestReconcileRequeuesAtTheTransitionAfterAFailedWrite(t *testing.T) {
 	g, f := NewWithT(t), NewFixture(1)
 	f.InTopology(`{` + OfficeHours + `,"replicas":{"inside":5,"outside":0}}`)
-	r := Reconciler{Client: clientWithBrokenWebhook(g, f), Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon)}
-	result, err := r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
+	r := Reconciler{Client: clientWithBrokenWebhook(f), Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon)}
+	result, err := withReaders(r).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
 	g.Expect(err).To(HaveOccurred())
 	g.Expect(result.RequeueAfter).To(Equal(6 * time.Hour))
 }
 
-func clientWithBrokenWebhook(g Gomega, f *Fixture) client.Client {
-	return NewClientBuilder(g).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).WithInterceptorFuncs(interceptor.Funcs{
+func clientWithBrokenWebhook(f *Fixture) client.Client {
+	return NewClientBuilder().WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD).WithInterceptorFuncs(interceptor.Funcs{
 		Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
 			return errors.New("the webhook is down")
 		},

@@ -61,9 +61,10 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 			f.Settle()
 			SetDeleting(m, row.step, row.ago)
 			events := record.NewFakeRecorder(2)
-			r := Reconciler{Client: NewClientBuilder(g).WithObjects(m).Build(), Recorder: events}
+			o := f.Observe()
+			r := confirmingReconciler(t, o, events)
 
-			result, err := r.updateMachines(t.Context(), f.Observe(), f.Step())
+			result, err := r.updateMachines(t.Context(), o, f.Step())
 
 			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
 			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, scaledown.ShutdownAnnotation)))
@@ -131,11 +132,24 @@ func TestScaledAwayExcludesAMachineThatWasCreatedLongAfterAScaleDownToZero(t *te
 	}
 }
 
+// confirmingReconciler returns a Reconciler whose API server has the Cluster and the first Machine of an observation.
+// The schedules of a Fixture are not objects, so it replaces them with those that confirmInputs will read.
+func confirmingReconciler(t *testing.T, o *decide.Observed, events record.EventRecorder) *Reconciler {
+	c := NewClientBuilder().WithObjects(&o.Machines[0], o.Cluster).Build()
+	r := withReaders(Reconciler{Client: c, Recorder: events})
+	sources, err := r.readSources(t.Context(), c, o.Cluster, o.Pool, o.Now)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	o.Sources = sources
+	return r
+}
+
 func annotationsAfterUpdate(t *testing.T, o *decide.Observed) map[string]string {
 	g := NewWithT(t)
 	m := &o.Machines[0]
-	r := Reconciler{Client: NewClientBuilder(g).WithObjects(m).Build(), Recorder: &record.FakeRecorder{}}
-	g.Expect(r.updateMachines(t.Context(), o, decide.Next(o, Noon))).Error().NotTo(HaveOccurred())
+	step := decide.Next(o, Noon)
+	observed := *o
+	r := confirmingReconciler(t, &observed, &record.FakeRecorder{})
+	g.Expect(r.updateMachines(t.Context(), &observed, step)).Error().NotTo(HaveOccurred())
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m)).To(Succeed())
 	return m.Annotations
 }
@@ -163,7 +177,7 @@ func TestDeletionTimeoutIncludesTheDrainTimeoutThatEndsFirst(t *testing.T) {
 		m := &f.Machines[0]
 		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
 		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(7200))
-		g.Expect(pool.Of(f.MD).ReadProgress(t.Context(), NewClientBuilder(g).WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
+		g.Expect(pool.Of(f.MD).ReadProgress(t.Context(), NewClientBuilder().WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
 	}
 }
 

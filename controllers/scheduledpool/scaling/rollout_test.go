@@ -42,6 +42,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 const gateMessage = "NodeGate cni keeps new Pods off the Node"
@@ -88,7 +89,7 @@ func (f *rolloutFixture) addMachine(template string, all ...metav1.Condition) {
 
 // newClient returns a client with the pool and the MachineSets of both templates.
 func (f *rolloutFixture) newClient() client.WithWatch {
-	objects := NewClientBuilder(NewWithT(f.t)).WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
+	objects := NewClientBuilder().WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
 	for _, name := range []string{"v1", "v2"} {
 		set := &clusterv1.MachineSet{ObjectMeta: metav1.ObjectMeta{Name: name, UID: types.UID(name), Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}}}
 		set.Spec.Template.Spec = templateSpec(name)
@@ -130,7 +131,7 @@ func (f *rolloutFixture) sleep() {
 		g.Expect(c.Create(f.t.Context(), &f.Machines[i])).To(Succeed())
 	}
 	f.Machines = nil
-	r := Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.Now)}
+	r := Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.Now)}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)}
 	g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())
 	g.Expect(c.Get(f.t.Context(), request.NamespacedName, f.MD)).To(Succeed())

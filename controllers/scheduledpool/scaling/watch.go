@@ -51,35 +51,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
-// SetupWithManager registers the controller with the manager. With ScheduledPools, it registers a second one
-// for MachinePools.
-func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
-	mgr, err := availability.For(ctx, mgr, &r.Client)
-	if err != nil {
-		return err
-	}
-	if r.APIReader == nil {
-		r.APIReader = mgr.GetAPIReader()
-	}
-
+// SetupWithManager registers one controller for MachineDeployments and one for MachinePools.
+func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.confirmations = &memo.Requests{}
 	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
 	r.sizeChecks = &risks.SizeChecks{Client: r.Client}
-	r.lookups = &risks.Lookups{Live: mgr.GetAPIReader(), Mapper: mgr.GetRESTMapper()}
-	if r.ScheduledPools {
-		if err := schedules.AddIndexes(ctx, mgr); err != nil {
-			return err
-		}
-		b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
-			Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, scaledown.MachineChanged())))
-		if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
-			return err
-		}
+	r.lookups = &risks.Lookups{Live: r.APIReader, Mapper: mgr.GetRESTMapper()}
+
+	b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
+		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, scaledown.MachineChanged())))
+	if _, err := requeue.Build(b.Named("machinepools").WithOptions(options), reconcile.Func(r.reconcileMachinePool)); err != nil {
+		return err
 	}
 
-	b := r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
-	_, err = requeue.Build(b.Named("pools").WithOptions(options).
+	b = r.newBuilder(mgr, &clusterv1.MachineDeployment{}, &clusterv1.MachineDeploymentList{})
+	_, err := requeue.Build(b.Named("pools").WithOptions(options).
 		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(predicate.Or(scaledown.MachineChanged(), rolloutChanged()))).
 		Watches(&clusterv1.MachineSet{}, poolInLabel(clusterv1.MachineDeploymentNameLabel), builder.WithPredicates(scalingUpChanged())), r)
 	return err
@@ -88,15 +75,10 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 // newBuilder returns a controller builder with the watches that both kinds of pools need.
 func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list client.ObjectList) *builder.Builder {
 	kind := pool.Of(object).Kind()
-	b := ctrl.NewControllerManagedBy(mgr).
-		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged(), controlPlaneChanged())))
-	if !r.ScheduledPools {
-		return b
-	}
-
 	ofSchedule := handler.EnqueueRequestsFromMapFunc(r.poolsUsing(kind))
-	return b.
+	return ctrl.NewControllerManagedBy(mgr).
+		For(object).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged(), controlPlaneChanged()))).
 		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
 		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(r.poolsIn(list)), builder.WithPredicates(bookings.Changed())).

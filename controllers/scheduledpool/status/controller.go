@@ -77,10 +77,14 @@ type Reconciler struct {
 	Nodes *workload.Nodes
 	// WhyUnschedulable reads one Node. SetupWithManager sets it to read through Nodes.
 	WhyUnschedulable report.WhyUnschedulableFunc
-	// ListNodes is set in the same way. If it is nil, Nodes without a Machine are not reported.
+	// ListNodes is set in the same way.
 	ListNodes ListNodesFunc
 	// ReadNode is set in the same way. ScheduledPools with nodeTaints need it. It also tells when a cordoned Node joined.
 	ReadNode report.ReadNodeFunc
+	// AwaitsNodes is set in the same way. It reports whether the unread Nodes of a Cluster are about to arrive.
+	AwaitsNodes func(client.ObjectKey) bool
+	// Closer keeps new Pods off the Nodes without a Machine.
+	Closer leftbehind.Closer
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.
@@ -91,14 +95,11 @@ type Reconciler struct {
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
 
-	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
-	awaitsNodes func(client.ObjectKey) bool
 	// knownOutage is optional.
 	knownOutage report.KnownOutageFunc
 
 	progress  status.Combiner
 	explainer *stuck.Explainer
-	closer    *leftbehind.Closer
 	hosts     leftbehind.HostMemory
 	// nodeIndexes holds the index of the Nodes of each Cluster.
 	nodeIndexes memo.Cache[client.ObjectKey, leftbehind.PoolIndex]
@@ -126,10 +127,9 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	users := handler.EnqueueRequestsFromMapFunc(index.ScheduledPoolsUsing(r.Client))
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
-	r.awaitsNodes = r.Nodes.Clusters.AwaitsNodes
+	r.AwaitsNodes = r.Nodes.Clusters.AwaitsNodes
 	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
-	r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: mgr.GetAPIReader(), Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
@@ -145,7 +145,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		Watches(&clusterv1.MachineDeployment{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachinePool{}, enqueueBatched(r.schedulesOfPool)).
 		Watches(&clusterv1.MachineSet{}, enqueueBatched(r.schedulesOfMember)).
-		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember), builder.WithPredicates(r.closer.Deletions.Watch()))
+		Watches(&clusterv1.Machine{}, enqueueBatched(r.schedulesOfMember), builder.WithPredicates(r.Closer.Deletions.Watch()))
 	reconciler := overrides.DeletingOrphans(r, r.Client, mgr.GetAPIReader(), &v1alpha1.ScheduledPool{})
 	return r.Nodes.Build(watches, reconciler, r.requestsForCluster, options.MaxConcurrentReconciles)
 }
@@ -203,7 +203,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	sp.Status.KnownHosts = knownHosts
 	result := util.LowestNonZeroResult(report.ComputeStatus(seen, now), recheck)
 	turnsReady := conditions.IsTrue(sp, v1alpha1.ReadyCondition) && !conditions.IsTrue(before, v1alpha1.ReadyCondition)
-	if turnsReady && r.awaitsNodes != nil && slices.ContainsFunc(seen.UnreadClusters(), r.awaitsNodes) {
+	if turnsReady && slices.ContainsFunc(seen.UnreadClusters(), r.AwaitsNodes) {
 		return util.LowestNonZeroResult(result, closed), closeErr // The Nodes may be cordoned. Their arrival triggers the next reconcile.
 	}
 

@@ -50,10 +50,6 @@ func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) left
 // findLeftNodes adds the Nodes without a Machine to the observation, and returns the next value of status.knownHosts.
 func (r *Reconciler) findLeftNodes(ctx context.Context, seen report.Observation) ([]v1alpha1.KnownHost, error) {
 	stored := seen.ScheduledPool.Status.KnownHosts
-	if r.ListNodes == nil {
-		return stored, nil
-	}
-
 	for cluster := range r.hosts.Restore(stored, seen.HostPools()) {
 		r.nodeIndexes.Forget(cluster)
 	}
@@ -67,10 +63,6 @@ func (r *Reconciler) findLeftNodes(ctx context.Context, seen report.Observation)
 // closeLeftNodes keeps new Pods off the Nodes that have registered again without a Machine, and deletes the dead ones. It
 // updates the observation, so that the status reports only the Nodes that remain.
 func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation) (result ctrl.Result, err error) {
-	if r.closer == nil {
-		return result, nil
-	}
-
 	for key, found := range seen.LeftBehind() {
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: leftbehind.RecheckAfter(found)})
 		cluster, readErr := inputs.ReadCluster(ctx, r.Client, key.Namespace, key.Name)
@@ -78,7 +70,7 @@ func (r *Reconciler) closeLeftNodes(ctx context.Context, seen report.Observation
 			err = errors.Join(err, readErr)
 			continue
 		}
-		remaining, written := r.closer.Update(ctx, seen.ScheduledPool, cluster, found)
+		remaining, written := r.Closer.Update(ctx, seen.ScheduledPool, cluster, found)
 		seen.SetLeftBehind(key, remaining)
 		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: written.RetryAfter})
 		err = errors.Join(err, written.Err)

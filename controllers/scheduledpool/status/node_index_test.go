@@ -95,8 +95,8 @@ func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
 		r := restarted(c, true)
 		r.Nodes = workloadtest.Connect(&workload.Nodes{}, dev, remote)
 		r.ListNodes = r.Nodes.List
-		r.closer = &leftbehind.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
-		r.closer.Deletions.Record(dev, node.Name, noon)
+		r.Closer = leftbehind.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
+		r.Closer.Deletions.Record(dev, node.Name, noon)
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
 	}
@@ -118,6 +118,8 @@ func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T)
 	restartWith := func(nodes ...corev1.Node) {
 		r := restarted(c, true)
 		r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+		remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
+		r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, dev, remote), APIReader: c, Recorder: r.Recorder}
 		r.indexOf(t.Context(), dev) // The reconcile of another ScheduledPool has already built the Cluster's index.
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())

@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 var noon = time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)
@@ -78,7 +79,8 @@ func newCluster() *clusterv1.Cluster {
 // still waiting for the Nodes to be listed.
 func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
 	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
-	r.awaitsNodes = func(client.ObjectKey) bool { return true }
+	r.ListNodes = workloadtest.UnknownNodes{}.List
+	r.AwaitsNodes = func(client.ObjectKey) bool { return true }
 	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 		return "", nodesAreKnown
 	}

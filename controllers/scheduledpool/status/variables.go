@@ -154,7 +154,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 		current[p.String()] = last
 		var found report.VariableReport
 		if hasVariables(cluster, p) || hasPendingTaint(p.Object) {
-			nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.parent.awaitsNodes}
+			nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.parent.AwaitsNodes}
 			reader.WhyUnschedulable = nodes.WhyUnschedulable
 			reader.ReadNode = r.readNode
 			found, err = reader.ReadVariables(ctx, p, cluster, last)

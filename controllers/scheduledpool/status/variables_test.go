@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testing.T) {
@@ -51,7 +52,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	recorder := record.NewFakeRecorder(10)
 	var r *variablesReconciler
 	restart := func() {
-		r = &variablesReconciler{parent: restarted(c, true)}
+		r = &variablesReconciler{parent: restarted(c, true), readNode: workloadtest.UnknownNodes{}.Cached}
 		r.parent.Recorder = recorder
 		r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
 			return unschedulable, true
@@ -92,7 +93,7 @@ func TestVariablesReconcilerReportsANodeThatIsHeldTooLongInAPoolWithOnlyThePendi
 	machine := &clusterv1.Machine{ObjectMeta: inDefault("plain-a")}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
 	c := withRunningPool(g, cluster, md, machine)
-	r := &variablesReconciler{parent: restarted(c, true)}
+	r := &variablesReconciler{parent: restarted(c, true), readNode: workloadtest.UnknownNodes{}.Cached}
 
 	verdictWith := func(heldReason string) string {
 		conditions.Set(machine, metav1.Condition{Type: v1alpha1.NodeHeldCondition, Status: metav1.ConditionTrue, Reason: heldReason, Message: "the cause"})

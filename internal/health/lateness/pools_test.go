@@ -30,11 +30,12 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/lateness"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fakeindex"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestSecondsObservesEachTransitionOfAPoolOnce(t *testing.T) {
@@ -54,10 +55,8 @@ func TestSecondsObservesEachTransitionOfAPoolOnce(t *testing.T) {
 	}
 	monday := time.Date(2026, 12, 7, 0, 0, 0, 0, time.UTC)
 	clock := clocktesting.NewFakePassiveClock(monday)
-	r := &scaling.Reconciler{
-		Client:   fake.NewClientBuilder().WithScheme(scheme).WithObjects(cluster, md).WithStatusSubresource(md).Build(),
-		Recorder: &record.FakeRecorder{}, Clock: clock,
-	}
+	c := fakeindex.NewClientBuilder(scheme).WithObjects(cluster, md).WithStatusSubresource(md).Build()
+	r := &scaling.Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clock}
 	totals := func() (all [4]float64) {
 		for i, edge := range []string{lateness.Activation, lateness.Cleanup} {
 			metric := &dto.Metric{}

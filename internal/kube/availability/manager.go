@@ -32,8 +32,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"reflect"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -53,46 +51,24 @@ type Manager struct {
 	synced atomic.Bool
 }
 
-// managers holds the Manager of each controller-runtime manager until it stops. A program can set up reconcilers
-// one by one, and they must agree on the state of each kind. The key is the manager's Elected channel, which
-// stays the same if a program wraps its manager.
-var managers sync.Map
-
-// For returns the Manager for mgr. The first call checks which kinds are available. For also replaces each of the
-// given clients, which must read through the cache of mgr, with one that tolerates unavailable kinds.
-func For(ctx context.Context, mgr manager.Manager, clients ...*client.Client) (*Manager, error) {
-	known, found := managers.Load(mgr.Elected())
-	if !found {
-		p, err := newProber(mgr)
-		if err != nil {
-			return nil, err
-		}
-		m := &Manager{Manager: mgr, kinds: newKinds(), probe: p.probe}
-		m.kinds.inParallel(func(k *kind) { m.check(ctx, k, time.Now()) })
-		if err := mgr.Add(monitor{m}); err != nil {
-			return nil, fmt.Errorf("monitoring the availability of APIs: %w", err)
-		}
-		known, _ = managers.LoadOrStore(mgr.Elected(), m)
+// For returns a Manager that wraps mgr, after it has checked which kinds are available. If mgr is a Manager already,
+// For returns it.
+func For(ctx context.Context, mgr manager.Manager) (*Manager, error) {
+	if m, isWrapped := mgr.(*Manager); isWrapped {
+		return m, nil
 	}
 
-	m := known.(*Manager)
-	for _, c := range clients {
-		if _, guarded := (*c).(guardedClient); !guarded {
-			*c = guardedClient{*c, m.kinds}
-		}
+	p, err := newProber(mgr)
+	if err != nil {
+		return nil, err
+	}
+
+	m := &Manager{Manager: mgr, kinds: newKinds(), probe: p.probe}
+	m.kinds.inParallel(func(k *kind) { m.check(ctx, k, time.Now()) })
+	if err := mgr.Add(monitor{m}); err != nil {
+		return nil, fmt.Errorf("monitoring the availability of APIs: %w", err)
 	}
 	return m, nil
-}
-
-// Reader makes the cache or client of a manager that was passed to [For] tolerate unavailable kinds. It returns
-// any other reader unchanged.
-func Reader(r client.Reader) client.Reader {
-	for _, known := range managers.Range {
-		if m := known.(*Manager); reflect.ValueOf(r).Comparable() && (r == m.Manager.GetCache() || r == m.Manager.GetClient()) {
-			return m.GetCache()
-		}
-	}
-	return r
 }
 
 // GetCache implements manager.Manager.

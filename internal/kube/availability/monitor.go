@@ -56,7 +56,6 @@ func (monitor) NeedLeaderElection() bool { return false }
 
 func (r monitor) Start(ctx context.Context) error {
 	m := r.of
-	defer managers.Delete(m.Elected())
 	m.synced.Store(true)
 	m.kinds.inParallel(func(k *kind) {
 		for {

@@ -60,8 +60,7 @@ func (c guardedClient) List(ctx context.Context, list client.ObjectList, options
 	return c.kinds.list(ctx, c.Client, list, options)
 }
 
-// HasIndex reports whether lists of a kind can use an index. A program that embeds only some of the controllers does
-// not have all indexes.
+// HasIndex reports whether lists of a kind can use an index.
 func (c guardedClient) HasIndex(o client.Object, name string) bool {
 	k := c.kinds.of(o)
 	if k == nil {

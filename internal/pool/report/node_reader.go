@@ -25,7 +25,7 @@ import (
 // NodeReader reads Nodes for one reconcile, and notes whether it has missed any that are about to arrive.
 type NodeReader struct {
 	Read WhyUnschedulableFunc
-	// Awaits reports whether the unread Nodes of a Cluster are about to arrive. It is optional.
+	// Awaits reports whether the unread Nodes of a Cluster are about to arrive.
 	Awaits func(client.ObjectKey) bool
 	// Missed is true if a result may be too good, because such a Node may be cordoned. Its arrival triggers a reconcile.
 	Missed bool
@@ -34,7 +34,7 @@ type NodeReader struct {
 // WhyUnschedulable is a [WhyUnschedulableFunc].
 func (n *NodeReader) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool) {
 	reason, known = n.Read(ctx, cluster, node)
-	if !known && n.Awaits != nil && n.Awaits(cluster) {
+	if !known && n.Awaits(cluster) {
 		n.Missed = true
 	}
 	return reason, known

@@ -23,7 +23,6 @@ import (
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -65,11 +64,11 @@ func isInScope(sp *v1alpha1.ScheduledPool, p pool.Pool) bool {
 }
 
 // AddIndexes registers the indexes that [pool.Indexed] needs with the manager's cache.
-func AddIndexes(ctx context.Context, mgr manager.Manager) error {
+func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, o := range []client.Object{
 		&v1alpha1.ScheduledPool{}, &v1alpha1.Booking{}, &clusterv1.MachineDeployment{}, &clusterv1.MachinePool{}, &clusterv1.MachineSet{}, &clusterv1.Machine{},
 	} {
-		if err := mgr.GetFieldIndexer().IndexField(ctx, o, pool.IndexName, IndexKeys); err != nil {
+		if err := indexer.IndexField(ctx, o, pool.IndexName, IndexKeys); err != nil {
 			return fmt.Errorf("indexing %T by pool: %w", o, err)
 		}
 	}

@@ -32,7 +32,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -44,13 +43,6 @@ type filledInformer struct{ toolscache.SharedIndexInformer }
 func (filledInformer) RunWithContext(context.Context) {}
 
 func (filledInformer) HasSynced() bool { return true }
-
-type indexingManager struct {
-	manager.Manager
-	indexer client.FieldIndexer
-}
-
-func (m indexingManager) GetFieldIndexer() client.FieldIndexer { return m.indexer }
 
 // startCache returns a controller-runtime cache with the manager's indexes, so that reads cost as much as in the real
 // manager.
@@ -75,7 +67,7 @@ func startCache(ctx context.Context) (cache.Cache, error) {
 	if !c.WaitForCacheSync(ctx) {
 		return nil, ctx.Err()
 	}
-	return c, schedules.AddIndexes(ctx, indexingManager{indexer: c})
+	return c, schedules.AddIndexes(ctx, c)
 }
 
 func (m *Model) storeOf(o client.Object) toolscache.Store {

@@ -49,7 +49,7 @@ type Actor struct {
 	Clock    clock.PassiveClock
 	// StoreFailure writes a failed window, which may be nil, to the status, and returns the snapshot with that status.
 	StoreFailure func(context.Context, state.Snapshot, *v1alpha1.FailedWindow) state.Snapshot
-	// Answers, DeletePredecessorNodes, RecordInitialTaints and Nodes are the optional fields of the same names in the Reconciler.
+	// Answers, DeletePredecessorNodes, RecordInitialTaints and Nodes are the fields of the same names in the Reconciler.
 	Answers                func(ctx context.Context, cluster client.ObjectKey) (now bool, last time.Time)
 	DeletePredecessorNodes func(context.Context, *v1alpha1.ScheduledMachine) error
 	RecordInitialTaints    func(context.Context, *v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine)

@@ -18,9 +18,11 @@ package act
 
 import (
 	"context"
+	"time"
 
 	"k8s.io/client-go/tools/record"
 	clocktesting "k8s.io/utils/clock/testing"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
@@ -29,12 +31,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // newActor returns an Actor with no in-memory state and a clock set to noon. It does not store failures.
 func newActor(cached client.Client, live client.Reader) *Actor {
+	nodes := workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(NewSnapshot(schedule.On).Cluster), fake.NewClientBuilder().Build())
 	return &Actor{
-		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}},
+		Nodes:                  nodes,
+		Answers:                func(context.Context, client.ObjectKey) (bool, time.Time) { return true, time.Now() },
+		DeletePredecessorNodes: func(context.Context, *v1alpha1.ScheduledMachine) error { return nil },
+		RecordInitialTaints:    func(context.Context, *v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine) {},
+
+		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &drain.Drainer{Nodes: nodes, APIReader: live}},
 		Client:   cached, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon),
 		StoreFailure: func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s },
 	}

@@ -37,8 +37,7 @@ import (
 // clusters. The zero time means immediately. Deletion is not throttled for killSwitch, or for a Machine
 // without a Node, whose deletion does not involve the workload cluster.
 func (a *Actor) deletionSlot(ctx context.Context, s state.Snapshot) time.Time {
-	mayThrottle := a.Answers != nil && !s.ScheduledMachine.Spec.KillSwitch
-	if !mayThrottle || !s.Machine.Status.NodeRef.IsDefined() {
+	if s.ScheduledMachine.Spec.KillSwitch || !s.Machine.Status.NodeRef.IsDefined() {
 		return time.Time{}
 	}
 

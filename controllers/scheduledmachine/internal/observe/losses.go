@@ -93,8 +93,7 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 
 	hasLeftPods := deletion != nil && deletion.Pods
 	hasHost := hasLeftPods && s.Machine != nil && s.Machine.UID == deletion.Machine.UID
-	canReadPods := o.Drainer != nil && s.ClusterStays()
-	if hasHost && canReadPods {
+	if hasHost && s.ClusterStays() {
 		running := o.Drainer.FindRunning(ctx, s.Cluster, s.Machine)
 		deletion.Pods = !running.AllHaveFinished
 		deletion.Running = running.Names

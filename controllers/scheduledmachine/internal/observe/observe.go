@@ -52,7 +52,7 @@ type Observer struct {
 	Expectations Expectations
 	// Losses has the lost shutdowns that the status may not show yet.
 	Losses Losses
-	// Drainer is nil if the manager has no access to workload clusters.
+	// Drainer reads the Nodes and Pods of workload clusters.
 	Drainer *drain.Drainer
 	// Explainer is optional.
 	Explainer *stuck.Explainer
@@ -167,8 +167,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	}
 
 	// shutdownWhenIdle treats a host without a Node as idle. Without a control plane, only the manager can find that out.
-	searchesForNode := o.Drainer != nil && s.SearchesForNode()
-	s.Node.IsMissing = searchesForNode && o.Drainer.FindsNoNode(ctx, machine)
+	s.Node.IsMissing = s.SearchesForNode() && o.Drainer.FindsNoNode(ctx, machine)
 	s.Node.NeedsDrain = o.mustDrain(ctx, s)
 	return s
 }

@@ -65,7 +65,7 @@ func TestSizeChecksSendOneDryRunForEachSavedSize(t *testing.T) {
 	g, f := NewWithT(t), TakenOver(nil).WithBounds("1", "4")
 	var requests []string
 	var failure error
-	checks := &SizeChecks{Client: NewClientBuilder(g).WithInterceptorFuncs(interceptor.Funcs{
+	checks := &SizeChecks{Client: NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
 			g.Expect(options).To(ContainElement(client.DryRunAll))
 			data, err := patch.Data(o)

@@ -64,6 +64,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // These are the names of the Clusters in a world. Only the reachable Cluster has an API server.
@@ -314,7 +315,7 @@ func (w *world) runManager() {
 			return nil
 		},
 	})
-	scaler := &scaling.Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}, ScheduledPools: true, SettlingTime: time.Minute}
+	scaler := &scaling.Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}, SettlingTime: time.Minute}
 	before := w.deployments()
 	for range 3 {
 		for _, md := range before {
