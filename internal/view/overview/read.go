@@ -64,7 +64,7 @@ type builder struct {
 	// unscheduled holds the pools that have a verdict but no schedule.
 	unscheduled []pool.Pool
 	unreachable sets.Set[client.ObjectKey]
-	// bookingsHidden is true if the user may not list Bookings, as with the Roles of earlier releases.
+	// bookingsHidden is true if the user may not list Bookings.
 	bookingsHidden bool
 
 	machines       v1alpha1.ScheduledMachineList

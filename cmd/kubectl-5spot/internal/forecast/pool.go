@@ -51,7 +51,7 @@ type PoolSizes struct {
 	// pool. It is nil if Inside is set, or if another schedule keeps every pool from hibernating.
 	SavedHoursPerMachine *HourRange `json:"savedHoursPerMachine,omitempty"`
 
-	// basis is a pointer, so that PoolSizes stays comparable.
+	// basis is nil if the hours were not computed for any pool.
 	basis *hoursBasis
 }
 

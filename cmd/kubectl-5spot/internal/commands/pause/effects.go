@@ -121,7 +121,7 @@ func readMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMac
 	}
 }
 
-// uncancelledGracePeriod applies if the manager was down during the pause, or is of a release whose pauses freeze everything.
+// uncancelledGracePeriod applies if the manager was down during the pause.
 const uncancelledGracePeriod = " (the manager has not cancelled the grace period from before the pause, so it may be over)"
 
 // describeGracePeriod returns how long a Machine that should stop still runs.
