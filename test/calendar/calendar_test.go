@@ -46,6 +46,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/chromium"
@@ -60,7 +61,7 @@ func shown(t *testing.T) *forecast.Preview {
 				{Days: []string{"mon-fri"}, Start: "09:00", End: "17:30"}, {Days: []string{"sat"}, Start: "22:00", End: "06:00"},
 			}}
 		})
-	p, err := forecast.New(sm, time.Now(), "2026-10-22T10:00", 2)
+	p, err := forecast.New(inputs.Objects{ScheduledMachine: sm}, nil, time.Now(), "2026-10-22T10:00", 2)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -185,7 +186,7 @@ func batchWorker(t *testing.T) *v1alpha1.ScheduledMachine {
 
 func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {
 	g := NewWithT(t)
-	p, err := forecast.New(batchWorker(t), time.Now(), "2026-10-22T10:00", 1)
+	p, err := forecast.New(inputs.Objects{ScheduledMachine: batchWorker(t)}, nil, time.Now(), "2026-10-22T10:00", 1)
 	g.Expect(err).NotTo(HaveOccurred())
 	tab := open(t, p)
 	g.Expect(ask[string](t, tab, "document.body.innerText")).To(MatchRegexp(`(?s)09:00-18:00.*DevMachine.*5m after.*workload=batch.*holdUntilTainted`))

@@ -142,13 +142,10 @@ func (o Object) String() string {
 
 // New returns a preview of a ScheduledMachine for the given number of weeks. The "at" argument is the
 // start time, which is parsed in the time zone of the schedule. If it is empty, the preview starts now.
-func New(sm *v1alpha1.ScheduledMachine, now time.Time, at string, weeks int) (*Preview, error) {
-	return With(inputs.Objects{ScheduledMachine: sm}, nil, now, at, weeks)
-}
-
-// With is like New, but also takes the SharedSchedules that the schedule references. readErr is the error from
-// reading them from the cluster, if any. If objects has the Cluster, the preview includes its taints.
-func With(objects inputs.Objects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
+//
+// objects also holds the SharedSchedules that the schedule references, and readErr is the error from reading them, if
+// any. If objects has the Cluster, the preview includes its taints.
+func New(objects inputs.Objects, readErr error, now time.Time, at string, weeks int) (*Preview, error) {
 	sm := objects.ScheduledMachine
 	inherited, invalid := declared.Inherited(cmp.Or(objects.Cluster, &clusterv1.Cluster{}))
 	objects.Cluster = &clusterv1.Cluster{} // Assume that the Cluster exists. The caller checks that separately.

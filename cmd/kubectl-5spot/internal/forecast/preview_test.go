@@ -51,7 +51,7 @@ func officeHours() *v1alpha1.ScheduledMachine {
 }
 
 func previewed(g Gomega, sm *v1alpha1.ScheduledMachine, at string, weeks int) *Preview {
-	p, err := New(sm, now, at, weeks)
+	p, err := New(inputs.Objects{ScheduledMachine: sm}, nil, now, at, weeks)
 	g.ExpectWithOffset(1, err).NotTo(HaveOccurred())
 	return p
 }
@@ -200,12 +200,12 @@ func TestPreviewShowsEarlyStart(t *testing.T) {
 
 func TestErrorsNameTheRemedy(t *testing.T) {
 	g, sm := NewWithT(t), officeHours()
-	_, err := New(sm, now, "someday", 1)
+	_, err := New(inputs.Objects{ScheduledMachine: sm}, nil, now, "someday", 1)
 	g.Expect(err).To(MatchError(HavePrefix(`"someday" is not a valid time: use a format such as 22:00`)))
-	_, err = New(sm, now, "", 54)
+	_, err = New(inputs.Objects{ScheduledMachine: sm}, nil, now, "", 54)
 	g.Expect(err).To(MatchError("the calendar must have 1 to 53 weeks, not 54"))
 	sm.Spec.Schedule.Timezone = "Berlin"
-	_, err = New(sm, now, "", 1)
+	_, err = New(inputs.Objects{ScheduledMachine: sm}, nil, now, "", 1)
 	g.Expect(err).To(MatchError(And(HavePrefix("ScheduledMachine batch: spec.schedule.timezone: "), ContainSubstring("Europe/Berlin"))))
 }
 

@@ -71,11 +71,6 @@ type Holidays struct {
 	today, horizon time.Time
 }
 
-// Read is a shorthand for Import with the options Years and Without.
-func Read(data []byte, now time.Time, years int, without []string) (*Holidays, error) {
-	return Import(data, now, Options{Years: years, Without: without})
-}
-
 // Import parses an iCalendar file, and returns the holidays in the rest of the current year and in the following
 // years.
 func Import(data []byte, now time.Time, options Options) (*Holidays, error) {

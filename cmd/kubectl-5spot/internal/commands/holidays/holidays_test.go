@@ -33,6 +33,10 @@ import (
 // now is the time at which the example in the documentation was generated.
 var now = time.Date(2026, 12, 21, 13, 0, 0, 0, time.UTC)
 
+func importYears(data []byte, now time.Time, years int, without []string) (*Holidays, error) {
+	return Import(data, now, Options{Years: years, Without: without})
+}
+
 func sample(t testing.TB, name string) []byte {
 	t.Helper()
 	data, err := os.ReadFile("testdata/" + name + ".ics")
@@ -50,7 +54,7 @@ func TestManifestMatchesDocs(t *testing.T) {
 		return command.Line == "kubectl 5spot holidays public.ics --name public-holidays --years 1 --without Halloween > public-holidays.yaml"
 	})
 	g.Expect(documented).To(BeNumerically(">=", 0))
-	found, err := Read(sample(t, "public"), now, 1, []string{"Halloween"})
+	found, err := importYears(sample(t, "public"), now, 1, []string{"Halloween"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(strings.Join(append(found.Notes, found.Summary()...), "\n") + "\n").To(Equal(page.Commands[documented].Output))
 	example, err := doctest.Read("examples/public-holidays.yaml")
@@ -80,7 +84,7 @@ func texts(h *Holidays) (all []string) {
 	return all
 }
 
-func TestReadConvertsEventsToDays(t *testing.T) {
+func TestImportConvertsEventsToDays(t *testing.T) {
 	for _, row := range []struct {
 		name  string
 		lines []string
@@ -125,7 +129,7 @@ func TestReadConvertsEventsToDays(t *testing.T) {
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			found, err := Read(calendar(row.lines...), now, 1, nil)
+			found, err := importYears(calendar(row.lines...), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(found.Notes).To(BeEmpty())
 			g.Expect(texts(found)).To(Equal(row.days))
@@ -134,7 +138,7 @@ func TestReadConvertsEventsToDays(t *testing.T) {
 }
 
 // Outlook may write an all-day event as times in UTC.
-func TestReadUsesCalendarTimezone(t *testing.T) {
+func TestImportUsesCalendarTimezone(t *testing.T) {
 	const outlook = "BEGIN:VTIMEZONE\nTZID:W. Europe Standard Time\nEND:VTIMEZONE"
 	for _, zone := range []string{"X-WR-TIMEZONE:Europe/Berlin", outlook, "X-WR-TIMEZONE:Ours\n" + outlook, "X-WR-TIMEZONE:Europe/Berlin\nBEGIN:VTIMEZONE\nTZID:Asia/Tokyo\nEND:VTIMEZONE"} {
 		t.Run(zone, func(t *testing.T) {
@@ -144,7 +148,7 @@ func TestReadUsesCalendarTimezone(t *testing.T) {
 				"", "SUMMARY:moved", "UID:m", "DTSTART:20270319T230000Z", "RRULE:FREQ=WEEKLY;UNTIL=20270402T220000Z",
 				"", "SUMMARY:to noon", "UID:m", "RECURRENCE-ID:20270402T220000Z", "DTSTART:20270403T100000Z")
 			data := strings.Replace(string(days), "\n", "\n"+zone+"\n", 1) + string(calendar("SUMMARY:of no clock", "DTSTART:20270516T220000Z"))
-			found, err := Read([]byte(data), now, 1, nil)
+			found, err := importYears([]byte(data), now, 1, nil)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(texts(found)).To(Equal([]string{"270320-270320 moved", "270327-270327 moved", "270517-270517 a", "270601-270601 of UTC"}))
 			g.Expect(found.Notes).To(ConsistOf(ContainSubstring("(to noon) is skipped: the event at 12:00 has no duration"), ContainSubstring("(of no clock) is skipped: the event at 22:00 has no duration")))
@@ -152,20 +156,20 @@ func TestReadUsesCalendarTimezone(t *testing.T) {
 	}
 }
 
-func TestReadSkipsShortEventsWithANote(t *testing.T) {
+func TestImportSkipsShortEventsWithANote(t *testing.T) {
 	for line, told := range map[string]string{
 		"DTSTART:20270501T140000":                "line 2 (Fair) is skipped: the event at 14:00 has no duration",
 		"DTSTART:20270501T000000\nDURATION:PT4H": "line 2 (Fair) is skipped: the event lasts from 00:00 to 04:00",
 	} {
 		g := NewWithT(t)
-		found, err := Read(calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225"), now, 1, nil)
+		found, err := importYears(calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225"), now, 1, nil)
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(found.Notes).To(ConsistOf(HavePrefix(told)))
 		g.Expect(texts(found)).To(Equal([]string{"261225-261225 Christmas"}))
 	}
 }
 
-func TestReadFailsForAnUnreadableEventUnlessItIsLeftOut(t *testing.T) {
+func TestImportFailsForAnUnreadableEventUnlessItIsLeftOut(t *testing.T) {
 	const date = "DTSTART;VALUE=DATE:20270501"
 	for line, told := range map[string]string{
 		"DESCRIPTION:folded\n and\nbroken\n" + date:                  `line 6 is not valid iCalendar syntax: "broken"`,
@@ -184,17 +188,17 @@ func TestReadFailsForAnUnreadableEventUnlessItIsLeftOut(t *testing.T) {
 		t.Run(line, func(t *testing.T) {
 			g := NewWithT(t)
 			data := calendar("SUMMARY:Fair", line, "", "SUMMARY:Christmas", "DTSTART:20261225")
-			_, err := Read(data, now, 1, nil)
+			_, err := importYears(data, now, 1, nil)
 			g.Expect(err).To(MatchError(And(ContainSubstring("--without NAME:\n  line 2 (Fair): "), ContainSubstring(told))))
 
-			found, err := Read(data, now, 1, []string{"Fair"})
+			found, err := importYears(data, now, 1, []string{"Fair"})
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(texts(found)).To(Equal([]string{"261225-261225 Christmas"}))
 		})
 	}
 }
 
-func TestReadRejectsMalformedFiles(t *testing.T) {
+func TestImportRejectsMalformedFiles(t *testing.T) {
 	for text, says := range map[string]string{
 		"":                        "not an iCalendar file (it must begin with BEGIN:VCALENDAR): export the calendar as UTF-8, or download",
 		"<!DOCTYPE html>\n<html>": "not an iCalendar file",
@@ -205,28 +209,28 @@ func TestReadRejectsMalformedFiles(t *testing.T) {
 		"BEGIN:VCALENDAR\nbroken":                       `line 2 is not valid iCalendar syntax: "broken"`,
 		"BEGIN:VCALENDAR\nEND:\x1b[2J":                  `line 2 has an unexpected "END:\x1b[2J"`,
 	} {
-		_, err := Read([]byte(text), now, 1, nil)
+		_, err := importYears([]byte(text), now, 1, nil)
 		NewWithT(t).Expect(err).To(MatchError(HavePrefix(says)), text)
 	}
 }
 
-func TestReadKeepsDayUntilItEndsInAllZones(t *testing.T) {
+func TestImportKeepsDayUntilItEndsInAllZones(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(calendar("SUMMARY:a", "DTSTART:20261220"), now.Add(-2*time.Hour), 0, nil)
+	found, err := importYears(calendar("SUMMARY:a", "DTSTART:20261220"), now.Add(-2*time.Hour), 0, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(texts(found)).To(Equal([]string{"261220-261220 a"}))
 }
 
-func TestReadRequiresExclusionsToMatch(t *testing.T) {
+func TestImportRequiresExclusionsToMatch(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(sample(t, "public"), now, 0, []string{"BOXING", "day"})
+	found, err := importYears(sample(t, "public"), now, 0, []string{"BOXING", "day"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes).To(Equal([]string{
 		`--without "BOXING" skips Boxing Day`,
 		`--without "day" skips Boxing Day, Christmas Day, Early May bank holiday, New Year's Day, Spring bank holiday, Summer bank holiday, Works holiday`}))
 	_, err = found.Manifest("holidays", "")
 	g.Expect(err).To(MatchError(HavePrefix("the calendar has no upcoming holidays: ")))
-	_, err = Read(sample(t, "public"), now, 0, []string{"Haloween"})
+	_, err = importYears(sample(t, "public"), now, 0, []string{"Haloween"})
 	g.Expect(err).To(MatchError(HavePrefix(`no event name, description, category or label matches "Haloween": `)))
 }
 
@@ -239,7 +243,7 @@ func TestManifestEnforcesExceptionLimit(t *testing.T) {
 	g.Expect(shared.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["exceptions"].MaxItems).To(HaveValue(BeEquivalentTo(maxExceptions)))
 	g.Expect(shared.Spec.Versions[0].Schema.OpenAPIV3Schema.Properties["spec"].Properties["exceptions"].Items.Schema.Properties["name"].MaxLength).To(HaveValue(BeEquivalentTo(maxNameLength)))
 
-	found, err := Read(calendar("DTSTART:20270101", "RRULE:FREQ=DAILY;INTERVAL=3;COUNT=201"), now, 3, nil)
+	found, err := importYears(calendar("DTSTART:20270101", "RRULE:FREQ=DAILY;INTERVAL=3;COUNT=201"), now, 3, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	_, err = found.Manifest("holidays", "")
 	g.Expect(err).To(MatchError("there are 201 holidays, but a SharedSchedule allows at most 200 exceptions: reduce --years, or skip some with --without"))

@@ -110,7 +110,7 @@ func TestImportFollowsRFC5545(t *testing.T) {
 
 func TestManifestAndSummaryOfAClosureWithTimes(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(sample(t, "timed-shutdown"), now, 3, nil)
+	found, err := importYears(sample(t, "timed-shutdown"), now, 3, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Manifest("a", "")).To(And(ContainSubstring(`timezone: "Europe/Berlin"`),
 		ContainSubstring(`{from: "2027-12-23", to: "2028-01-03", start: "12:00", end: "08:00", active: false, name: "Year-end shutdown"}`)))
@@ -122,14 +122,14 @@ func TestManifestAndSummaryOfAClosureWithTimes(t *testing.T) {
 
 func TestImportNeverTurnsOffAMakeUpWorkday(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(calendar("DTSTART:20271008", "DURATION:P3D", "", "DTSTART:20271009", "X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY"), now, 1, nil)
+	found, err := importYears(calendar("DTSTART:20271008", "DURATION:P3D", "", "DTSTART:20271009", "X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(texts(found)).To(HaveExactElements("271008-271008", "271010-271010"))
 }
 
 func TestWithoutPrefersNamesToDescriptions(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(calendar("SUMMARY:Christmas Eve", "DTSTART:20271224", "", "DESCRIPTION:Follows Christmas Eve", "DTSTART:20271225"), now, 1, []string{"Christmas Eve"})
+	found, err := importYears(calendar("SUMMARY:Christmas Eve", "DTSTART:20271224", "", "DESCRIPTION:Follows Christmas Eve", "DTSTART:20271225"), now, 1, []string{"Christmas Eve"})
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(texts(found)).To(HaveExactElements("271225-271225"))
 }
@@ -140,7 +140,7 @@ func TestImportRejectsInvalidOptions(t *testing.T) {
 		"--timezone: unknown time zone":   {Timezone: "Berlin"},
 		`--early-close "Eve": use TEXT=`:  {EarlyClose: []string{"Eve"}},
 		`--active "Run=9-5": use TEXT or`: {Active: []string{"Run=9-5"}},
-		"omit --only to see the events":    {Only: []string{"category:none"}},
+		"omit --only to see the events":   {Only: []string{"category:none"}},
 	} {
 		_, err := Import(sample(t, "public"), now, options)
 		NewWithT(t).Expect(err).To(MatchError(ContainSubstring(message)))
@@ -156,32 +156,32 @@ func TestImportBoundsLargeCalendars(t *testing.T) {
 		}
 		return calendar(strings.Join(all, "\n\n"))
 	}
-	found, err := Read(events(3000, "DTSTART:20270501"), now, 1, nil)
+	found, err := importYears(events(3000, "DTSTART:20270501"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.spans).To(HaveLen(1))
 	g.Expect(found.spans[0].name).To(And(HavePrefix("event 0, event 1, "), HaveLen(maxNameLength)))
 
-	found, err = Read(events(3000, "DTSTART:20270501T090000"), now, 1, nil)
+	found, err = importYears(events(3000, "DTSTART:20270501T090000"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes[maxSkippedNotes:]).To(ConsistOf("2900 more events are skipped"))
 
-	_, err = Read(events(3000, "DTSTART:never"), now, 1, nil)
+	_, err = importYears(events(3000, "DTSTART:never"), now, 1, nil)
 	g.Expect(err).To(MatchError(HaveSuffix("\n  and 2980 more")))
 
 	// Searching each of these rules up to the year 9999 would exceed maxWork.
-	found, err = Read(events(100, "DTSTART:20200101\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"), now, 1, nil)
+	found, err = importYears(events(100, "DTSTART:20200101\nRRULE:FREQ=YEARLY;BYMONTH=2;BYMONTHDAY=30"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.spans).To(BeEmpty())
 
-	_, err = Read(events(1000, "DTSTART:20270101\nRRULE:FREQ=DAILY"), now, maxYears, nil)
+	_, err = importYears(events(1000, "DTSTART:20270101\nRRULE:FREQ=DAILY"), now, maxYears, nil)
 	g.Expect(err).To(MatchError(errTooManyOccurrences))
-	_, err = Read(calendar(strings.Repeat("\r", maxLines)), now, 1, nil)
+	_, err = importYears(calendar(strings.Repeat("\r", maxLines)), now, 1, nil)
 	g.Expect(err).To(MatchError(HavePrefix("the file has more than 500000 lines")))
 }
 
 func TestImportWarnsIfARevisionHasAnotherName(t *testing.T) {
 	g := NewWithT(t)
-	found, err := Read(calendar("UID:a", "SUMMARY:Easter", "DTSTART:20270329", "", "UID:a", "SEQUENCE:1", "SUMMARY:May Day", "DTSTART:20270501"), now, 1, nil)
+	found, err := importYears(calendar("UID:a", "SUMMARY:Easter", "DTSTART:20270329", "", "UID:a", "SEQUENCE:1", "SUMMARY:May Day", "DTSTART:20270501"), now, 1, nil)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(found.Notes).To(ConsistOf(HaveSuffix("give each its own UID: Easter")))
 }

@@ -80,7 +80,7 @@ func TestImportNeedsNoFilterForOneKindOfEvent(t *testing.T) {
 		"repeated names": {"Easter|DESCRIPTION:Easter", "Christmas|DESCRIPTION:Christmas: a feast"},
 		"links":          {"Easter|DESCRIPTION:https://example.com/1", "Christmas|DESCRIPTION:https://example.com/2"},
 	} {
-		NewWithT(t).Expect(Read(calendarOfDays(events...), now, 1, nil)).To(WithTransform(texts, HaveLen(2)), name)
+		NewWithT(t).Expect(importYears(calendarOfDays(events...), now, 1, nil)).To(WithTransform(texts, HaveLen(2)), name)
 	}
 }
 
@@ -92,7 +92,7 @@ func TestImportNeedsAChoiceUnlessTheFiltersLeaveOneLabel(t *testing.T) {
 		g.Expect(err).To(MatchError(HavePrefix("the events have different labels")))
 	}
 
-	g.Expect(Read(data, now, 1, []string{"Observance"})).To(WithTransform(texts, ConsistOf("270505-270505 Christmas")))
+	g.Expect(importYears(data, now, 1, []string{"Observance"})).To(WithTransform(texts, ConsistOf("270505-270505 Christmas")))
 	g.Expect(Import(data, now, Options{Years: 1, Active: []string{""}, Only: []string{"label:public holiday"}})).
 		To(WithTransform(texts, ConsistOf("270505-270505 active Christmas")))
 }

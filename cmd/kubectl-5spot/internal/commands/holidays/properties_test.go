@@ -68,7 +68,7 @@ func TestPropertyExceptionsCoverExactlyTheDaysOfEvents(t *testing.T) {
 				}
 			}
 		}
-		found, err := Read([]byte(text+"END:VCALENDAR"), now, 1, nil)
+		found, err := importYears([]byte(text+"END:VCALENDAR"), now, 1, nil)
 		if err != nil || len(found.Notes) > 0 {
 			t.Fatalf("%v, %q", err, found.Notes)
 		}
@@ -126,7 +126,7 @@ func TestPropertyEquivalentCalendarsGiveSameExceptions(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%v", err)
 		}
-		found, err := Read(data, now, 1, nil)
+		found, err := importYears(data, now, 1, nil)
 		if err != nil {
 			t.Fatalf("%v:\n%q", err, data)
 		}
@@ -145,7 +145,7 @@ func FuzzRead(f *testing.F) {
 		f.Add(sample(f, name))
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
-		found, err := Read(data, now, 3, nil)
+		found, err := importYears(data, now, 3, nil)
 		if err != nil {
 			return
 		}

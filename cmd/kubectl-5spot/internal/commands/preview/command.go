@@ -332,7 +332,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 	filled := sm.DeepCopy()
 	filled.Spec = pool.Fill(filled.Spec)
 	objects.ScheduledMachine = filled
-	result, err := forecast.With(objects, sharedErr, r.started, r.at, r.weeks)
+	result, err := forecast.New(objects, sharedErr, r.started, r.at, r.weeks)
 	if err != nil {
 		return nil, err
 	}
