@@ -91,7 +91,7 @@ func TestErrorsNameTheRemedy(t *testing.T) {
 		{"stop x --until=", "--until is empty"},
 		{"start x", "specify an end time, such as --until 22:00 or --for 2h"},
 		{"start x --for 1h --until 22:00", "specify either --until or --for, not both"},
-		{"resume x y z", "skipped the remaining 2 of 3 objects"},
+		{"resume x y z", "check --context and --kubeconfig"},
 		{"start x --till 22:00", "unknown flag: --till: see `kubectl 5spot start --help`"},
 		{"start --for 1h", "specify a schedule"},
 		{"stop pod/a", `"pod/a" is not a valid argument for this command: use NAME, or sm/NAME for a ScheduledMachine`},

@@ -57,7 +57,7 @@ func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	plugintest.LogIn(t, server)
 	says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
 		ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
-	for _, command := range []string{"explain x", "nodes", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
+	for _, command := range []string{"explain x", "nodes", "status", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
 			out, err := plugin.Execute(t, append(plugintest.Arguments(command), "--request-timeout=200ms")...)
@@ -95,4 +95,10 @@ func TestCtrlCEndsACommandAtOnce(t *testing.T) {
 			g.Eventually(ended, timeouts.Unit).Should(Receive(HaveOccurred()))
 		})
 	}
+}
+
+func TestCommandsSkipTheRemainingObjectsAfterAnUnansweredRead(t *testing.T) {
+	plugintest.LogIn(t, plugintest.ServeBatchWorker(t, "/scheduledmachines"))
+	_, err := plugin.Execute(t, "resume", "x", "y", "z", "--request-timeout=1s")
+	NewWithT(t).Expect(err).To(MatchError(ContainSubstring("skipped the remaining 2 of 3 objects")))
 }

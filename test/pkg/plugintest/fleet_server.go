@@ -29,7 +29,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
@@ -58,12 +57,13 @@ var servedKinds = map[schema.GroupVersion][]string{
 // FleetServer is a fake API server for the objects of a fleet. It treats every client as the user anna, who can write
 // Bookings and ScheduleOverrides, and patch annotations.
 type FleetServer struct {
-	mu      sync.Mutex
-	objects []client.Object
-	// Requests counts all requests, including discovery.
-	Requests atomic.Int32
+	mu       sync.Mutex
+	objects  []client.Object
+	requests []string
 	// Unreadable is a resource that anna may not read.
 	Unreadable string
+	// BeforeRead, if not nil, runs before each get and list. If it returns false, the server does not handle the request.
+	BeforeRead func(http.ResponseWriter, *http.Request) bool
 	// BeforeWrite, if not nil, runs before each write. If it returns false, the server does not handle the request.
 	BeforeWrite func(http.ResponseWriter, *http.Request) bool
 }
@@ -111,6 +111,13 @@ func (s *FleetServer) Find(resource, namespace, name string) []client.Object {
 	})
 }
 
+// Requests returns the method and the path of each request so far, including discovery.
+func (s *FleetServer) Requests() []string {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return slices.Clone(s.requests)
+}
+
 // PutBeforeNextWrite stores an object just before the server handles the next write, to simulate a change between a
 // command's read and its write.
 func (s *FleetServer) PutBeforeNextWrite(o client.Object) {
@@ -126,7 +133,10 @@ var objectPath = regexp.MustCompile(`^/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/
 func (s *FleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body) // net/http notices a closed connection only after the body has been read.
 	r.Body = io.NopCloser(bytes.NewReader(body))
-	s.Requests.Add(1)
+	s.mu.Lock()
+	s.requests = append(s.requests, r.Method+" "+r.URL.Path)
+	s.mu.Unlock()
+
 	parts := objectPath.FindStringSubmatch(r.URL.Path)
 	switch {
 	case parts == nil:
@@ -134,7 +144,9 @@ func (s *FleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case parts[2] == "selfsubjectreviews":
 		Respond(w, json.RawMessage(`{"status": {"userInfo": {"username": "anna"}}}`))
 	case r.Method == http.MethodGet:
-		Respond(w, s.read(r, parts[2], parts[1], parts[3]))
+		if s.BeforeRead == nil || s.BeforeRead(w, r) {
+			Respond(w, s.read(r, parts[2], parts[1], parts[3]))
+		}
 	case s.BeforeWrite == nil || s.BeforeWrite(w, r):
 		Respond(w, s.write(r, body, parts[2], parts[1], parts[3]))
 	}
@@ -221,10 +233,17 @@ func (s *FleetServer) annotate(r *http.Request, body []byte, stored client.Objec
 	return o
 }
 
-func (s *FleetServer) remove(resource, namespace, name string) any {
+func (s *FleetServer) remove(body []byte, resource, namespace, name string) any {
 	found := s.Find(resource, namespace, name)
 	if len(found) == 0 {
 		return apierrors.NewNotFound(schema.GroupResource{Resource: resource}, name)
+	}
+	var options metav1.DeleteOptions
+	if err := json.Unmarshal(body, &options); err != nil {
+		return apierrors.NewBadRequest(err.Error())
+	}
+	if want := options.Preconditions; want != nil && *want.ResourceVersion != found[0].GetResourceVersion() {
+		return apierrors.NewConflict(schema.GroupResource{Resource: resource}, name, errors.New("the object has been modified"))
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -238,7 +257,7 @@ func (s *FleetServer) write(r *http.Request, body []byte, resource, namespace, n
 		return s.annotate(r, body, s.Find(resource, namespace, name)[0])
 	}
 	if r.Method == http.MethodDelete {
-		return s.remove(resource, namespace, name)
+		return s.remove(body, resource, namespace, name)
 	}
 	o := map[string]client.Object{"bookings": &v1alpha1.Booking{}, "scheduleoverrides": &v1alpha1.ScheduleOverride{}}[resource]
 	if err := json.Unmarshal(body, o); err != nil {

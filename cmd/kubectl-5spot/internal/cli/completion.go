@@ -42,7 +42,7 @@ func (f Factory) completeGlobalFlags(root *cobra.Command) {
 // CompleteName completes the name of an object in the current namespace, or of a cluster-scoped object.
 func (f Factory) CompleteName(ctx context.Context, kind schema.GroupVersionKind, typed string) ([]string, cobra.ShellCompDirective) {
 	var names []string
-	if management, namespace, err := f.ManagementReader(); err == nil {
+	if management, namespace, err := f.ManagementReader(false); err == nil {
 		objects, _ := management.List(ctx, kind, namespace, labels.Everything()) // A shell cannot show errors during completion.
 		for _, o := range objects {
 			names = append(names, o.GetName())

@@ -21,7 +21,9 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
@@ -56,27 +58,34 @@ func NewFactory(flags *pflag.FlagSet) Factory {
 	return f
 }
 
-// ManagementReader returns a reader for the cluster that the kubectl flags select, and the selected namespace.
-func (f Factory) ManagementReader() (live.Reader, string, error) {
+// Connect returns the command's snapshot of the cluster that the kubectl flags select, and the selected namespace. The
+// snapshot has begun to list the fleet, and writes its warnings to standard error.
+func (f Factory) Connect(cmd *cobra.Command, allNamespaces bool) (live.Reader, string, error) {
+	management, namespace, err := f.ManagementReader(allNamespaces)
+	if err != nil {
+		return live.Reader{}, "", err
+	}
+	return management.WithWarnings(cmd.ErrOrStderr()), namespace, management.Load(cmd.Context())
+}
+
+// ManagementReader is like [Factory.Connect], but sends no request. It serves shell completion, which reads one kind, and
+// commands that also work without a cluster.
+func (f Factory) ManagementReader(allNamespaces bool) (live.Reader, string, error) {
 	namespace, _, err := f.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
 		return live.Reader{}, "", err
 	}
+
 	cfg, err := f.ManagementConfig()
 	if err != nil {
 		return live.Reader{}, namespace, err
 	}
-	reader, err := live.NewReader(cfg)
-	return reader, namespace, err
-}
 
-// ManagementClient returns a client for the cluster that the kubectl flags select. dryRun is the value of --dry-run.
-func (f Factory) ManagementClient(dryRun string) (client.Client, error) {
-	cfg, err := f.ManagementConfig()
-	if err != nil {
-		return nil, err
+	c, err := client.New(cfg, client.Options{Scheme: kinds.NewScheme()})
+	if allNamespaces {
+		return live.NewReader(c, metav1.NamespaceAll), namespace, err
 	}
-	return client.New(cfg, client.Options{Scheme: kinds.NewScheme(), DryRun: new(dryRun == DryRunServer)})
+	return live.NewReader(c, namespace), namespace, err
 }
 
 // ManagementConfig returns the client configuration for the cluster that the kubectl flags select.

@@ -22,19 +22,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 )
 
 // WarnIfManagerIsDown runs the check of status for a command whose effect needs the manager. It prints nothing if the
 // Lease cannot be read. Call it only after the cluster has answered, so that an outage costs no second timeout.
-func (f Factory) WarnIfManagerIsDown(cmd *cobra.Command) {
-	c, err := f.ManagementClient(DryRunNone)
-	if err != nil {
-		return
-	}
-	report := overview.Report{At: time.Now()}
-	report.CheckManager(cmd.Context(), c)
-	if report.Manager != "" {
-		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+report.Manager)
+func WarnIfManagerIsDown(cmd *cobra.Command, management live.Reader) {
+	if problem := management.ManagerProblem(cmd.Context(), time.Now()); problem != "" {
+		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+problem)
 	}
 }

@@ -48,6 +48,9 @@ var (
 	AetherAddon        = v1alpha1.GroupVersion.WithKind("AetherAddon")
 	AetherInstallation = v1alpha1.GroupVersion.WithKind("AetherInstallation")
 
+	// ScheduleOverride is the kind that start and stop write.
+	ScheduleOverride = v1alpha1.GroupVersion.WithKind("ScheduleOverride")
+
 	// Schedules are the kinds that have a schedule.
 	Schedules = []schema.GroupVersionKind{ScheduledMachine, ScheduledPool, SharedSchedule}
 	// Groups are the kinds whose names stand for the schedules of a group of Machines.

@@ -14,17 +14,22 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package listing saves requests in commands that read many objects.
+// Package listing answers the reads of a command with a number of requests that does not depend on the number of objects.
 package listing
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 	"reflect"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -37,20 +42,21 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 )
 
-// listingClient answers reads from one list of each kind. Unlike an informer cache, it needs no watch permission,
-// and it falls back to narrower requests if the user may not list a kind.
-type listingClient struct {
+// Client answers reads from one list of each kind, and does not see later changes. Unlike an informer cache, it needs
+// no watch permission, and it falls back to narrower requests if the user may not list a kind.
+type Client struct {
 	client.Client
-	// allNamespaces selects one list for the cluster instead of one for each namespace.
-	allNamespaces bool
-	lists         memo.Cache[listKey, listedObjects]
-	gets          memo.Cache[getKey, client.Object]
+	namespace string
+	lists     memo.Cache[listKey, listedObjects]
+	gets      memo.Cache[getKey, client.Object]
+	// firstReads holds the key of the first object that was read of each kind, or an empty key if the first read was a list.
+	firstReads memo.Cache[listKey, client.ObjectKey]
 }
 
-// NewClient returns a client that lists each kind once, in each namespace or across all of them, and does not see
-// later changes.
-func NewClient(c client.Client, allNamespaces bool) client.Client {
-	return &listingClient{Client: c, allNamespaces: allNamespaces}
+// NewClient returns a client for a command that works in a namespace, or in all if that is empty. To read any other
+// namespace, the client lists a kind across all of them.
+func NewClient(c client.Client, namespace string) *Client {
+	return &Client{Client: c, namespace: namespace}
 }
 
 type getKey struct {
@@ -70,49 +76,75 @@ type listedObjects struct {
 	byPool  map[string][]client.Object
 }
 
-// Get implements [client.Reader]. It never lists Secrets, so that only the required credentials are read.
-func (c *listingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+// Prefetch starts to list the kinds concurrently. A read waits only for its own kind, and returns any error.
+func (c *Client) Prefetch(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
+	for _, kind := range kinds {
+		c.noteRead(kind, client.ObjectKey{Namespace: namespace})
+		go func() { _, _ = c.listIncluding(ctx, kind, namespace) }()
+	}
+}
+
+// Get implements [client.Reader]. It lists a kind when a second object is read, because a list of Machines or Nodes can
+// be large. It never lists Secrets, so that only the required credentials are read.
+func (c *Client) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 	kind, err := c.GroupVersionKindFor(o)
 	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil {
 		return c.Client.Get(ctx, key, o, options...)
 	}
 
-	var listed listedObjects
-	isTyped := c.isTyped(kind, o)
-	if isTyped {
-		listed, err = c.listIncluding(ctx, kind, key.Namespace)
-	}
-
-	found := listed.byKey[key]
-	if !isTyped || apierrors.IsForbidden(err) {
-		found, err = c.gets.Get(getKey{kind, key, reflect.TypeOf(o)}, func() (client.Object, error) {
+	getSingle := func() (client.Object, error) {
+		return c.gets.Get(getKey{kind, key, reflect.TypeOf(o)}, func() (client.Object, error) {
 			single := o.DeepCopyObject().(client.Object)
 			return single, c.Client.Get(ctx, key, single, options...)
 		})
+	}
+
+	var found client.Object
+	isTyped := c.isTyped(kind, o)
+	isSingle := !isTyped || c.noteRead(kind, key)
+	if isSingle {
+		found, err = getSingle()
+	}
+	if !isSingle || (isTyped && apierrors.IsForbidden(err)) {
+		var listed listedObjects
+		listed, err = c.listIncluding(ctx, kind, key.Namespace)
+		found = listed.byKey[key]
+		if apierrors.IsForbidden(err) || IsDecodingError(err) { // One broken object must not hide the others.
+			found, err = getSingle()
+		}
 	}
 
 	switch {
 	case err != nil:
 		return err
 	case found == nil:
-		resource, _ := meta.UnsafeGuessKindToResource(kind)
-		return apierrors.NewNotFound(resource.GroupResource(), key.Name)
+		plural, _ := meta.UnsafeGuessKindToResource(kind)
+		return apierrors.NewNotFound(plural.GroupResource(), key.Name)
 	}
 
 	reflect.ValueOf(o).Elem().Set(reflect.ValueOf(found.DeepCopyObject()).Elem())
 	return nil
 }
 
-// List implements [client.Reader]. It supports the index of [pool.Indexed].
-func (c *listingClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+// noteRead reports whether the key is the first that was read of its kind. The key of a list has no name.
+func (c *Client) noteRead(kind schema.GroupVersionKind, key client.ObjectKey) bool {
+	first, _ := c.firstReads.Get(listKey{kind, c.scopeOf(key.Namespace)}, func() (client.ObjectKey, error) { return key, nil })
+	return first == key
+}
+
+// List implements [client.Reader]. It supports the index of [pool.Indexed]. It passes on a request for Pods, because
+// those of all namespaces are too many.
+func (c *Client) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	want := (&client.ListOptions{}).ApplyOptions(options)
 	key, indexed := PoolIndexKey(want)
+	_, isPods := list.(*corev1.PodList)
 	kind, err := c.GroupVersionKindFor(list)
-	if err != nil || (want.FieldSelector != nil && !indexed) || !c.isTyped(kind, list) {
+	if err != nil || isPods || (want.FieldSelector != nil && !indexed) || !c.isTyped(kind, list) {
 		return c.Client.List(ctx, list, options...)
 	}
 
 	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
+	c.noteRead(kind, client.ObjectKey{Namespace: want.Namespace})
 	listed, err := c.listIncluding(ctx, kind, want.Namespace)
 	if err != nil {
 		return err
@@ -125,8 +157,9 @@ func (c *listingClient) List(ctx context.Context, list client.ObjectList, option
 
 	var items []runtime.Object
 	for _, o := range candidates {
+		isElsewhere := want.Namespace != "" && o.GetNamespace() != "" && o.GetNamespace() != want.Namespace
 		switch {
-		case (want.Namespace != "" && want.Namespace != o.GetNamespace()) || (want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels()))):
+		case isElsewhere || (want.LabelSelector != nil && !want.LabelSelector.Matches(labels.Set(o.GetLabels()))):
 		case ptr.Deref(want.UnsafeDisableDeepCopy, false):
 			items = append(items, o)
 		default:
@@ -145,21 +178,28 @@ func PoolIndexKey(options *client.ListOptions) (key string, found bool) {
 }
 
 // isTyped reports whether an object has the Go type of its kind, as opposed to being unstructured or only metadata.
-func (c *listingClient) isTyped(kind schema.GroupVersionKind, o runtime.Object) bool {
+func (c *Client) isTyped(kind schema.GroupVersionKind, o runtime.Object) bool {
 	return c.Scheme().AllKnownTypes()[kind] == reflect.TypeOf(o).Elem()
 }
 
-// listIncluding returns a list that includes the objects of a namespace.
-func (c *listingClient) listIncluding(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
-	if c.allNamespaces {
-		if listed, err := c.listOnce(ctx, kind, ""); !apierrors.IsForbidden(err) {
-			return listed, err
-		}
+// scopeOf returns the namespace of the list that answers a read in a namespace.
+func (c *Client) scopeOf(namespace string) string {
+	if namespace == c.namespace {
+		return namespace
 	}
-	return c.listOnce(ctx, kind, namespace)
+	return metav1.NamespaceAll
 }
 
-func (c *listingClient) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+// listIncluding returns a list that includes the objects of a namespace.
+func (c *Client) listIncluding(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+	listed, err := c.listOnce(ctx, kind, c.scopeOf(namespace))
+	if apierrors.IsForbidden(err) {
+		return c.listOnce(ctx, kind, namespace)
+	}
+	return listed, err
+}
+
+func (c *Client) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
 	return c.lists.Get(listKey{kind, namespace}, func() (listedObjects, error) {
 		objects, err := Objects(ctx, c.Client, kind, client.InNamespace(namespace))
 		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
@@ -183,4 +223,12 @@ func Objects(ctx context.Context, c client.Client, kind schema.GroupVersionKind,
 		return nil, err
 	}
 	return object.ItemsOf(list.(client.ObjectList)), nil
+}
+
+// IsDecodingError reports whether a response has a number, a time or a quantity that does not fit its Go type.
+func IsDecodingError(err error) bool {
+	var wrongType *json.UnmarshalTypeError
+	var wrongTime *time.ParseError
+	isWrongQuantity := errors.Is(err, resource.ErrFormatWrong) || errors.Is(err, resource.ErrSuffix)
+	return errors.As(err, &wrongType) || errors.As(err, &wrongTime) || isWrongQuantity
 }

@@ -35,13 +35,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// TargetsWithout returns the targets of a Booking as they would be if it did not exist. r must be a snapshot.
+// TargetsWithout returns the targets of a Booking as they would be if it did not exist.
 func (r Reader) TargetsWithout(ctx context.Context, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
 	return findTargets(ctx, replacedBooking{Reader: r.management, name: b.Name}, b, now)
 }
 
 // TargetsWith returns the targets of a Booking as they would be if it were stored. If the Booking would exceed the
-// limit of its Cluster, the result is a mismatch. r must be a snapshot.
+// limit of its Cluster, the result is a mismatch.
 func (r Reader) TargetsWith(ctx context.Context, b *v1alpha1.Booking, now time.Time) (targets.Result, error) {
 	c := replacedBooking{Reader: r.management, name: b.Name, replacement: b}
 	set, err := bookings.Read(ctx, c, client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName})
@@ -86,6 +86,7 @@ func (r Reader) Book(ctx context.Context, desired *v1alpha1.Booking) (*v1alpha1.
 	var stored *v1alpha1.Booking
 	err := retry.OnError(retry.DefaultBackoff, status.IsStaleWrite, func() (err error) {
 		stored, err = r.createOrUpdateBooking(ctx, desired)
+		r = r.Refresh()
 		return err
 	})
 	if err != nil {
@@ -116,7 +117,6 @@ func (r Reader) createOrUpdateBooking(ctx context.Context, desired *v1alpha1.Boo
 // BookingsOf returns the running and upcoming Bookings of a ScheduledMachine, a ScheduledPool or a pool. It returns
 // an error if the user may not list Bookings.
 func (r Reader) BookingsOf(ctx context.Context, o client.Object, now time.Time) ([]*v1alpha1.Booking, error) {
-	r = r.Snapshot(false)
 	list := &v1alpha1.BookingList{}
 	err := r.management.List(ctx, list, client.InNamespace(o.GetNamespace()), client.UnsafeDisableDeepCopy)
 	if meta.IsNoMatchError(err) {
@@ -161,13 +161,12 @@ func bookingsOfScheduledPool(ctx context.Context, c client.Reader, sp *v1alpha1.
 	return bookings.Remaining(all, now), nil
 }
 
-// WithBookings returns a Reader that reads the cluster as if the given Bookings had been applied. r must not be a
-// snapshot.
+// WithBookings returns a Reader that reads the cluster as if the given Bookings had been applied.
 func (r Reader) WithBookings(unapplied []*v1alpha1.Booking) Reader {
 	if len(unapplied) > 0 {
-		r.management = appliedBookings{Client: r.management, bookings: unapplied}
+		r.direct = appliedBookings{Client: r.direct, bookings: unapplied}
 	}
-	return r
+	return r.Refresh()
 }
 
 // appliedBookings adds Bookings to those of the cluster, and replaces those of the same name.

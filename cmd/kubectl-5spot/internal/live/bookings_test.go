@@ -43,7 +43,7 @@ func TestBookRenewsAnOldBookingWithoutAGap(t *testing.T) {
 	old.Spec.Until = metav1.NewTime(now)
 	old.Spec.Reason = "soak test"
 
-	stored, err := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(old).Build()}.Book(t.Context(), desired)
+	stored, err := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(old).Build(), "").Book(t.Context(), desired)
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(bookings.Validate(stored)).To(BeEmpty())
 	g.Expect(stored.Spec.From.Time).To(BeTemporally("<", now))

@@ -40,7 +40,7 @@ func TestExplanationOfAPoolNamesItsProblemAndAnOutage(t *testing.T) {
 	sp := f.Schedule(md, "office", v1alpha1.Schedule{OnDemand: true}, 3)
 	conditions.Set(sp, metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse})
 	conditions.Set(sp, metav1.Condition{Type: pool.ScheduleAtRiskCondition, Status: metav1.ConditionTrue, Reason: pool.PoolTemplateMissingReason, Message: "No template"})
-	r := Reader{management: f.Client()}
+	r := NewReader(f.Client(), "")
 
 	ofSchedule, err := r.ExplainPool(t.Context(), sp)
 	g.Expect(err).NotTo(HaveOccurred())

@@ -25,13 +25,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
-// agentsKey identifies a namespace in a workload cluster.
+// agentsKey identifies a namespace in a workload cluster. node is empty for the Pods of all Nodes.
 type agentsKey struct {
-	cluster   client.ObjectKey
-	namespace string
+	cluster         client.ObjectKey
+	namespace, node string
 }
 
 // agentObjects holds the DaemonSets of a namespace, and its Pods by the Node that they run on or are meant for.
@@ -40,16 +39,17 @@ type agentObjects struct {
 	podsByNode map[string][]corev1.Pod
 }
 
-// agentReader returns a function that reads each namespace once, however many gates refer to it. A snapshot reads the
-// Pods of all Nodes. Any other Reader reads only those that can belong to the given Node.
+// agentReader returns a function that reads each namespace once, however many gates refer to it. For the first Node of a
+// Cluster, it reads only the Pods that can belong to that Node.
 func (r Reader) agentReader(ctx context.Context, c client.Reader, cluster client.ObjectKey, node string) func(namespace string) (agentObjects, error) {
-	results := &memo.Cache[agentsKey, agentObjects]{}
 	podFilters := []client.ListOption{client.MatchingFields{"spec.nodeName": node}, client.MatchingFields{"spec.nodeName": ""}}
-	if r.snapshot != nil {
-		results, podFilters = &r.snapshot.agents, []client.ListOption{&client.ListOptions{}}
+	first, _ := r.snapshot.firstNodes.Get(cluster, func() (string, error) { return node, nil })
+	if node != first {
+		node, podFilters = "", []client.ListOption{&client.ListOptions{}}
 	}
+
 	return func(namespace string) (agentObjects, error) {
-		return results.Get(agentsKey{cluster, namespace}, func() (agentObjects, error) {
+		return r.snapshot.agents.Get(agentsKey{cluster, namespace, node}, func() (agentObjects, error) {
 			return listAgentObjects(ctx, c, namespace, podFilters)
 		})
 	}
@@ -72,21 +72,13 @@ func listAgentObjects(ctx context.Context, c client.Reader, namespace string, po
 
 // listDaemonSets returns all DaemonSets of a workload cluster. They only add detail to an answer, so it returns none if
 // the user may not list them in all namespaces.
-func (r Reader) listDaemonSets(ctx context.Context, c client.Reader, cluster client.ObjectKey) ([]*appsv1.DaemonSet, error) {
-	read := func() ([]*appsv1.DaemonSet, error) {
-		list := &appsv1.DaemonSetList{}
-		if err := c.List(ctx, list); err != nil && !apierrors.IsForbidden(err) {
-			return nil, err
-		}
-		var all []*appsv1.DaemonSet
-		for i := range list.Items {
-			all = append(all, &list.Items[i])
-		}
-		return all, nil
+func listDaemonSets(ctx context.Context, c client.Reader) (all []*appsv1.DaemonSet, _ error) {
+	list := &appsv1.DaemonSetList{}
+	if err := c.List(ctx, list, client.UnsafeDisableDeepCopy); err != nil && !apierrors.IsForbidden(err) {
+		return nil, err
 	}
-
-	if r.snapshot == nil {
-		return read()
+	for i := range list.Items {
+		all = append(all, &list.Items[i])
 	}
-	return r.snapshot.daemonSets.Get(cluster, read)
+	return all, nil
 }

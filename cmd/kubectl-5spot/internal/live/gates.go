@@ -70,7 +70,7 @@ func (r Reader) explainGatesIn(ctx context.Context, cluster client.ObjectKey, na
 
 	var all []*appsv1.DaemonSet
 	if err == nil {
-		all, err = r.listDaemonSets(ctx, workload, cluster)
+		all, err = listDaemonSets(ctx, workload)
 	}
 
 	read := r.agentReader(ctx, workload, cluster, name)

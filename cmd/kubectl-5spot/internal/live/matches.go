@@ -26,12 +26,12 @@ import (
 
 // PoolsOf returns the pools that a ScheduledPool matches.
 func (r Reader) PoolsOf(ctx context.Context, sp *v1alpha1.ScheduledPool) ([]pool.Pool, error) {
-	pools, err := schedules.List(ctx, pool.Indexed(r.Snapshot(false).management), sp)
+	pools, err := schedules.List(ctx, pool.Indexed(r.management), sp)
 	return pools, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
 }
 
 // SchedulesOf returns the ScheduledPools that match a pool.
 func (r Reader) SchedulesOf(ctx context.Context, p pool.Pool) ([]*v1alpha1.ScheduledPool, error) {
-	schedules, err := schedules.Schedules(ctx, pool.Indexed(r.Snapshot(false).management), p)
+	schedules, err := schedules.Schedules(ctx, pool.Indexed(r.management), p)
 	return schedules, wrapReadError("the schedules of "+p.String(), err)
 }

@@ -23,12 +23,15 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
@@ -45,17 +48,14 @@ func (r Reader) Nodes(ctx context.Context, namespace string) ([]situation.Situat
 // listMachines returns the Machines for which the include function returns true, with their Nodes. The
 // result is sorted by namespace and name.
 func (r Reader) listMachines(ctx context.Context, namespace string, include func(situation.Situation) bool) ([]situation.Situation, error) {
-	if r.snapshot == nil {
-		return r.readMachines(ctx, namespace, include)
-	}
-	all, err := r.snapshot.machines.Get(namespace, func() ([]situation.Situation, error) {
-		return r.readMachines(ctx, namespace, func(situation.Situation) bool { return true })
-	})
-	return slices.DeleteFunc(slices.Clone(all), func(s situation.Situation) bool { return !include(s) }), err
+	all, err := r.snapshot.machines.Get(namespace, func() ([]situation.Situation, error) { return r.readMachines(ctx, namespace) })
+	included := slices.DeleteFunc(slices.Clone(all), func(s situation.Situation) bool { return !include(s) })
+	r.readNodes(ctx, included)
+	return included, err
 }
 
-// readMachines implements listMachines. It reads only the Nodes of Clusters that have an included Machine.
-func (r Reader) readMachines(ctx context.Context, namespace string, include func(situation.Situation) bool) ([]situation.Situation, error) {
+// readMachines returns the managed Machines without their Nodes.
+func (r Reader) readMachines(ctx context.Context, namespace string) ([]situation.Situation, error) {
 	scheduled, err := r.listScheduledMachines(ctx, namespace)
 	if err != nil {
 		return nil, err
@@ -72,11 +72,10 @@ func (r Reader) readMachines(ctx context.Context, namespace string, include func
 		return nil, err
 	}
 
-	situations := slices.DeleteFunc(append(scheduled, pooled...), func(s situation.Situation) bool { return !include(s) })
+	situations := slices.Concat(scheduled, pooled)
 	slices.SortFunc(situations, func(a, b situation.Situation) int {
 		return cmp.Or(cmp.Compare(a.Machine.Namespace, b.Machine.Namespace), cmp.Compare(a.Machine.Name, b.Machine.Name))
 	})
-	r.readNodes(ctx, situations)
 	return situations, nil
 }
 
@@ -101,7 +100,7 @@ func (r Reader) listScheduledMachines(ctx context.Context, namespace string) ([]
 }
 
 // readNodes reads the Node of each Machine in situations. It stores the Node in the Node field, or the
-// read error in NodeProblem. It sends one list request per workload cluster.
+// read error in NodeProblem.
 func (r Reader) readNodes(ctx context.Context, situations []situation.Situation) {
 	clusters := map[client.ObjectKey][]*situation.Situation{}
 	for i := range situations {
@@ -110,15 +109,15 @@ func (r Reader) readNodes(ctx context.Context, situations []situation.Situation)
 		}
 	}
 	parallel.Each(maps.All(clusters), maxConcurrentClusters, func(cluster client.ObjectKey, members []*situation.Situation) {
-		nodes := &corev1.NodeList{}
 		workload, err := r.workloadClient(ctx, cluster)
-		if err == nil {
-			err = workload.List(ctx, nodes)
+		if err == nil && len(members) > 1 {
+			workload.Prefetch(ctx, metav1.NamespaceAll, kinds.Node)
 		}
-		byKey := index.ByKey(nodes.Items)
 		for _, s := range members {
-			s.Node = byKey[client.ObjectKey{Name: s.NodeName()}]
 			s.NodeProblem = err
+			if err == nil {
+				s.Node, s.NodeProblem = object.Find[corev1.Node](ctx, workload, client.ObjectKey{Name: s.NodeName()})
+			}
 		}
 	})
 }

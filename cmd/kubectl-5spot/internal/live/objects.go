@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/labels"
@@ -65,14 +66,21 @@ func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespac
 	return objects, wrapReadError(kind.Kind+"s", err)
 }
 
-// Overview reads the state of the fleet. It lists each kind once.
+// Overview reads the state of the fleet.
 func (r Reader) Overview(ctx context.Context, options overview.Options) (*overview.Report, error) {
-	report, err := overview.Read(ctx, pool.Indexed(r.Snapshot(options.Namespace == "").management), options)
+	report, err := overview.Read(ctx, pool.Indexed(r.management), options)
 	if err != nil {
 		return nil, wrapReadError("the fleet", err)
 	}
 	if options.CheckManager {
-		report.CheckManager(ctx, r.Direct().management)
+		report.CheckManager(ctx, r.direct)
 	}
 	return report, nil
+}
+
+// ManagerProblem describes a manager that is known to be down, or returns "".
+func (r Reader) ManagerProblem(ctx context.Context, now time.Time) string {
+	report := overview.Report{At: now}
+	report.CheckManager(ctx, r.direct)
+	return report.Manager
 }

@@ -25,6 +25,7 @@ import (
 
 	authenticationv1 "k8s.io/api/authentication/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -86,6 +87,12 @@ func (r Reader) Overridden(ctx context.Context, sm *v1alpha1.ScheduledMachine, k
 	return own, shared, err
 }
 
+// OverrideOf returns the ScheduleOverride of target, or nil if it has none.
+func (r Reader) OverrideOf(ctx context.Context, target client.Object) (*v1alpha1.ScheduleOverride, error) {
+	override, err := inputs.ReadOverride(ctx, r.management, target)
+	return override, wrapInputsError(target.GetName(), err)
+}
+
 // readOverrides reads the ScheduleOverrides of target and of the SharedSchedule that it references. If the user may
 // read only one of them, it returns that one and an error.
 func (r Reader) readOverrides(ctx context.Context, target client.Object, known schedule.Shared) (own, shared *v1alpha1.ScheduleOverride, err error) {
@@ -110,16 +117,19 @@ func (r Reader) PoolInputs(ctx context.Context, sp *v1alpha1.ScheduledPool, know
 
 // DryRun returns a Reader whose writes the API server checks but does not store.
 func (r Reader) DryRun() Reader {
-	return Reader{management: client.NewDryRunClient(r.management), dryRun: true}
+	r.management = client.NewDryRunClient(r.management)
+	r.direct = client.NewDryRunClient(r.direct)
+	r.dryRun = true
+	return r
 }
 
 // UserName returns the name by which the API server knows the current user.
 func (r Reader) UserName(ctx context.Context) (string, error) {
-	review := &authenticationv1.SelfSubjectReview{}
-	if err := r.management.Create(ctx, review); err != nil {
-		return "", wrapReadError("your user name (SelfSubjectReview)", err)
-	}
-	return review.Status.UserInfo.Username, nil
+	return r.userName.Get(struct{}{}, func() (string, error) {
+		review := &authenticationv1.SelfSubjectReview{}
+		err := r.direct.Create(ctx, review)
+		return review.Status.UserInfo.Username, wrapReadError("your user name (SelfSubjectReview)", err)
+	})
 }
 
 // NewOverride returns a ScheduleOverride for target with the current user in spec.by, without storing it.
@@ -188,16 +198,21 @@ func (r Reader) unusedOverride(ctx context.Context, target client.Object) (*v1al
 // RemoveOverride deletes a ScheduleOverride that the caller has read. It fails if the spec has changed since then,
 // for example because the manager has recorded a reclaim.
 func (r Reader) RemoveOverride(ctx context.Context, seen *v1alpha1.ScheduleOverride) error {
+	current := seen.DeepCopy()
 	return client.IgnoreNotFound(retry.OnConflict(retry.DefaultBackoff, func() error {
-		current := &v1alpha1.ScheduleOverride{}
-		if err := r.management.Get(ctx, client.ObjectKeyFromObject(seen), current); err != nil {
+		err := r.direct.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
+		if !apierrors.IsConflict(err) {
+			return r.wrapWriteError("ScheduleOverride", current, err)
+		}
+
+		current = &v1alpha1.ScheduleOverride{}
+		if err := r.direct.Get(ctx, client.ObjectKeyFromObject(seen), current); err != nil {
 			return wrapReadError("ScheduleOverride "+seen.Name, err)
 		}
 		if !equality.Semantic.DeepEqual(current.Spec, seen.Spec) {
 			return fmt.Errorf("the override was not removed, because %s just set it to %s: run `kubectl 5spot explain` for details", current.Spec.By, current.Spec.State)
 		}
-		err := r.management.Delete(ctx, current, client.Preconditions{ResourceVersion: &current.ResourceVersion})
-		return r.wrapWriteError("ScheduleOverride", current, err)
+		return err
 	}))
 }
 

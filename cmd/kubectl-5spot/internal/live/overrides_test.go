@@ -35,7 +35,7 @@ func TestRemoveOverrideKeepsAConcurrentReclaim(t *testing.T) {
 	g.Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
 	stored := &v1alpha1.ScheduleOverride{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "office.scheduledmachine"}}
 	stored.Spec.State = v1alpha1.OverrideStarted
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{
 		Delete: func(ctx context.Context, c client.WithWatch, o client.Object, options ...client.DeleteOption) error {
 			if stored.Spec.State != v1alpha1.OverrideReclaimed {
 				stored.Spec.State = v1alpha1.OverrideReclaimed
@@ -43,7 +43,7 @@ func TestRemoveOverrideKeepsAConcurrentReclaim(t *testing.T) {
 			}
 			return c.Delete(ctx, o, options...)
 		},
-	}).Build()}
+	}).Build(), "")
 	g.Expect(r.management.Create(t.Context(), stored)).To(Succeed())
 	g.Expect(r.RemoveOverride(t.Context(), stored.DeepCopy())).To(MatchError(ContainSubstring("just set it to Reclaimed")))
 

@@ -46,8 +46,7 @@ type Pending struct {
 // PoolChanges returns the current and the resulting size of each pool that a ScheduledPool matches, under all the
 // schedules of that pool. It warns about selected control planes, which are not scheduled.
 func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pending Pending, now time.Time) ([]forecast.PoolChange, error) {
-	stored := r.Snapshot(false).management
-	c := pool.Indexed(afterApply{stored, pending})
+	c := pool.Indexed(afterApply{r.management, pending})
 	matching, controlPlanes, err := schedules.Selected(ctx, c, sp)
 	if err != nil {
 		return nil, wrapReadError("the pools of ScheduledPool "+sp.Name, err)
@@ -57,7 +56,7 @@ func (r Reader) PoolChanges(ctx context.Context, sp *v1alpha1.ScheduledPool, pen
 	}
 
 	evaluator := schedules.Evaluator{Reader: c, Now: now}
-	policy := policyCheck{reader: r, stored: &schedules.Evaluator{Reader: pool.Indexed(stored), Now: now}}
+	policy := policyCheck{reader: r, stored: &schedules.Evaluator{Reader: pool.Indexed(r.management), Now: now}}
 	changes := make([]forecast.PoolChange, len(matching))
 	for i, p := range matching {
 		d, err := evaluator.Decide(ctx, p)
@@ -92,9 +91,15 @@ func (r Reader) PoolNames(ctx context.Context, namespace, cluster string) []stri
 	return append(first, others...)
 }
 
+// After returns a Reader that reads the cluster as if the pending objects had been applied.
+func (r Reader) After(pending Pending) Reader {
+	r.management = afterApply{r.management, pending}
+	return r
+}
+
 // afterApply reads the cluster as if the pending objects had been applied.
 type afterApply struct {
-	client.Reader
+	client.Client
 	Pending
 }
 
@@ -114,13 +119,13 @@ func (c afterApply) Get(ctx context.Context, key client.ObjectKey, o client.Obje
 			return apierrors.NewNotFound(v1alpha1.GroupVersion.WithResource("scheduleoverrides").GroupResource(), key.Name)
 		}
 	}
-	return c.Reader.Get(ctx, key, o, options...)
+	return c.Client.Get(ctx, key, o, options...)
 }
 
 // List implements [client.Reader] for requests that use the index of [pool.Indexed].
 func (c afterApply) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	pools, ok := list.(*v1alpha1.ScheduledPoolList)
-	if err := c.Reader.List(ctx, list, options...); err != nil || !ok {
+	if err := c.Client.List(ctx, list, options...); err != nil || !ok {
 		return err
 	}
 

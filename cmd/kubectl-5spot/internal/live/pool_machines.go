@@ -110,9 +110,8 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 	}
 
 	var situations []situation.Situation
-	cached := r.Snapshot(namespace == "")
 	for _, p := range pools {
-		schedules, err := matchingSchedules(ctx, cached.management, candidates, p)
+		schedules, err := matchingSchedules(ctx, r.management, candidates, p)
 		if err != nil {
 			return nil, err
 		}
@@ -121,7 +120,7 @@ func (r Reader) listScheduledPoolMachines(ctx context.Context, namespace string)
 		}
 		described := &situation.Pool{
 			Pool:     variables.Pool{Kind: p.Kind(), Name: cmp.Or(p.TopologyName(), p.GetName())},
-			Timezone: cmp.Or(cached.sharedTimezone(ctx, schedules[0]), schedules[0].Spec.Schedule.Timezone),
+			Timezone: cmp.Or(r.sharedTimezone(ctx, schedules[0]), schedules[0].Spec.Schedule.Timezone),
 			Replicas: conditions.Get(p, pool.ReplicasScheduledCondition),
 		}
 		stored, _ := p.Taints() // The manager replaces an invalid annotation.

@@ -34,7 +34,7 @@ func TestNodesWarnsOnceAboutAKindThatTheUserMayNotList(t *testing.T) {
 			g, warnings := NewWithT(t), &strings.Builder{}
 			_, objects := scheduledFleet()
 			c, _ := countingClient(g, append(objects, &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Namespace: "team-0", Name: "office"}}), kind+"List")
-			r := Reader{management: c}.WithWarnings(warnings)
+			r := NewReader(c, "").WithWarnings(warnings)
 			for range 2 {
 				g.Expect(r.Nodes(t.Context(), "team-0")).To(HaveLen(3))
 			}
@@ -56,5 +56,5 @@ func TestNodesIncludesAWorkerPoolThatHasOnlyThePendingTaint(t *testing.T) {
 	etcd.Labels["rke.cattle.io/etcd-role"] = "true"
 	c, _ := countingClient(g, []client.Object{newMachine("worker", v1alpha1.PendingTaint), newMachine("other", "gpu"), etcd})
 
-	g.Expect(Reader{management: c}.Nodes(t.Context(), "team")).To(ConsistOf(And(HaveField("Machine.Name", "worker"), HaveField("Pool.Name", "workers"))))
+	g.Expect(NewReader(c, "").Nodes(t.Context(), "team")).To(ConsistOf(And(HaveField("Machine.Name", "worker"), HaveField("Pool.Name", "workers"))))
 }

@@ -46,7 +46,7 @@ func TestNamedReturnsSharedScheduleTimezone(t *testing.T) {
 	machine.Status.NodeRef.Name = "ip-10-0-42-17"
 	shared := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: key.Namespace, Name: "office-hours"}}
 	shared.Spec.Timezone = "Europe/Berlin"
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine, shared).Build()}
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine, shared).Build(), "")
 
 	found, err := r.Named(t.Context(), client.ObjectKey{Namespace: key.Namespace, Name: "ip-10-0-42-17"})
 	g.Expect(err).NotTo(HaveOccurred())

@@ -21,7 +21,6 @@ package live
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -32,7 +31,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/rest"
@@ -40,9 +38,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -52,21 +50,30 @@ import (
 )
 
 // Reader reads objects from the management cluster, and from workload clusters by using their kubeconfig Secrets.
+//
+// A Reader is a snapshot: it reads each object once, and sees neither later changes nor its own writes.
 type Reader struct {
-	management client.Client
-	// snapshot is nil unless the Reader comes from [Reader.Snapshot].
-	snapshot *snapshot
+	// management answers from the snapshot, and direct sends each request to the API server.
+	management, direct client.Client
+	snapshot           *snapshot
+	// namespace is that of the command, or empty for all namespaces.
+	namespace string
+	// userName holds the result of [Reader.UserName].
+	userName *memo.Cache[struct{}, string]
 	// warnings, if not nil, is notified of incomplete results.
 	warnings rest.WarningHandler
 	// dryRun is true if the Reader comes from [Reader.DryRun].
 	dryRun bool
 }
 
-// NewReader returns a Reader for the management cluster. It does not contact the API server.
-func NewReader(management *rest.Config) (Reader, error) {
-	c, err := client.New(management, client.Options{Scheme: kinds.NewScheme()})
-	return Reader{management: c}, err
+// NewReader returns a Reader for a command that works in a namespace of the management cluster, or in all if that is
+// empty. It does not contact the API server.
+func NewReader(management client.Client, namespace string) Reader {
+	return Reader{direct: management, namespace: namespace, userName: &memo.Cache[struct{}, string]{}}.Refresh()
 }
+
+// Client returns a client of the management cluster that reads from the snapshot.
+func (r Reader) Client() client.Client { return r.management }
 
 // WithWarnings returns a Reader that writes a warning to w if a result is incomplete, such as for missing permissions.
 func (r Reader) WithWarnings(w io.Writer) Reader {
@@ -143,16 +150,10 @@ func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
 
 // workloadClient returns a client for a workload cluster. Like Cluster API, it uses the Cluster's kubeconfig
 // Secret.
-func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (client.Client, error) {
-	if r.snapshot == nil {
-		return workload.Clusters{Secrets: r.management, Scheme: r.management.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
-	}
-	return r.snapshot.workloads.Get(cluster, func() (client.Client, error) {
-		c, err := r.Direct().workloadClient(ctx, cluster)
-		if err != nil {
-			return nil, err
-		}
-		return listing.NewClient(c, false), nil
+func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (*listing.Client, error) {
+	return r.snapshot.workloads.Get(cluster, func() (*listing.Client, error) {
+		c, err := workload.Clusters{Secrets: r.direct, Scheme: r.direct.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
+		return listing.NewClient(c, metav1.NamespaceAll), err
 	})
 }
 
@@ -172,7 +173,7 @@ func wrapReadError(subject string, err error) error {
 	case workload.TimedOut(err):
 		return fmt.Errorf("the request to the management cluster timed out: check its API server, increase --request-timeout, "+
 			"or select another cluster with --context or --kubeconfig: %w", err)
-	case isDecodingError(err):
+	case listing.IsDecodingError(err):
 		return fmt.Errorf("reading %s: an object has a value that cannot be decoded, which can also stop the manager; "+
 			"correct or delete that object with kubectl: %w", subject, err)
 	case isConnectionError(err):
@@ -204,18 +205,10 @@ func isRejection(err error) bool {
 
 // isConnectionError reports whether a request failed without a status response from the API server.
 func isConnectionError(err error) bool {
-	if err == nil || isDecodingError(err) {
+	if err == nil || listing.IsDecodingError(err) {
 		return false
 	}
 	return !meta.IsNoMatchError(err) && apierrors.ReasonForError(err) == metav1.StatusReasonUnknown
-}
-
-// isDecodingError reports whether a response has a number, a time or a quantity that does not fit its Go type.
-func isDecodingError(err error) bool {
-	var wrongType *json.UnmarshalTypeError
-	var wrongTime *time.ParseError
-	isWrongQuantity := errors.Is(err, resource.ErrFormatWrong) || errors.Is(err, resource.ErrSuffix)
-	return errors.As(err, &wrongType) || errors.As(err, &wrongTime) || isWrongQuantity
 }
 
 // missingKind returns the kind that the cluster does not serve, according to err. If the cluster lacks a whole API

@@ -55,7 +55,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 	machine := &clusterv1.Machine{ObjectMeta: meta}
 	machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: md.Name}
 	machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Message: "* Pod default/db: cannot evict pod"}}
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, machine).Build()}
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, machine).Build(), "")
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Says", "ScheduledPool office has not been reconciled.")))
 
 	sp.Status.Pools = new(int32(1))
@@ -89,7 +89,7 @@ func TestExplainSchedulesOfNamesThePreflightCheckThatBlocksAMachineSet(t *testin
 		Type:    clusterv1.ScalingUpCondition,
 		Message: "Scaling up from 0 to 2 replicas:\n* Blocked because KubeadmControlPlane team/dev is upgrading (\"ControlPlaneIsStable\" preflight check failed)",
 	}}
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, set).Build()}
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(md, set).Build(), "")
 
 	answers, _, err := r.ExplainSchedulesOf(t.Context(), md)
 
@@ -110,7 +110,7 @@ func TestExplainPoolPromisesTheSavedSizeOnlyIfThePoolNeedNotShrink(t *testing.T)
 	} {
 		md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
 		md.Annotations = map[string]string{sizing.SavedReplicasAnnotation: saved}
-		r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build()}
+		r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build(), "")
 		g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(HaveField("Because", ContainElement(fact))))
 	}
 }
@@ -123,7 +123,7 @@ func TestExplainPoolLeadsWithTheManagersCountUnlessPaused(t *testing.T) {
 	sp.Status.Pools = new(int32(1))
 	sp.Status.ReadyNodes = new(int32(1))
 	md := &clusterv1.MachineDeployment{ObjectMeta: meta, Spec: clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(2))}}
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build()}
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(md).Build(), "")
 	g.Expect(r.ExplainPool(t.Context(), sp)).To(ContainElement(And(
 		HaveField("Says", ContainSubstring("has 1 of 2 Nodes Ready and schedulable")),
 		HaveField("Because", ContainElement(HavePrefix("Cluster API counts 0."))),
@@ -148,7 +148,7 @@ func TestListScheduledPoolMachinesListsEachKindOnce(t *testing.T) {
 		objects.WithObjects(&clusterv1.MachineDeployment{ObjectMeta: meta}, &clusterv1.Machine{ObjectMeta: meta},
 			&v1alpha1.ScheduledPool{ObjectMeta: meta, Spec: v1alpha1.ScheduledPoolSpec{MachineDeployment: scheduled}})
 	}
-	r := Reader{management: objects.Build()}
+	r := NewReader(objects.Build(), "")
 	g.Expect(r.listScheduledPoolMachines(t.Context(), "")).To(ConsistOf(HaveField("Machine.Namespace", "a"), HaveField("Machine.Namespace", "b")))
 	g.Expect(lists).To(Equal(4))
 }
@@ -197,7 +197,7 @@ func TestPoolChangesChecksThePolicyForTakeOver(t *testing.T) {
 				},
 			}).Build()
 
-			r := Reader{management: c}.WithWarnings(warnings)
+			r := NewReader(c, "").WithWarnings(warnings)
 			changes, err := r.PoolChanges(t.Context(), sp, Pending{ScheduledPools: []*v1alpha1.ScheduledPool{sp}}, time.Now())
 
 			g.Expect(changes, err).To(ConsistOf(HaveField("Message", MatchRegexp(row.message))))
@@ -216,10 +216,10 @@ func TestPoolChangesCombinesManifestsWithTheSchedulesInTheCluster(t *testing.T) 
 			Schedule: v1alpha1.Schedule{OnDemand: true}, Outside: v1alpha1.PoolSize{Replicas: &replicas},
 		}}
 	}
-	r := Reader{management: fake.NewClientBuilder().WithScheme(scheme).WithObjects(scheduled("base", "dev", 2), scheduled("office", "dev", 5), &clusterv1.MachineDeployment{
+	r := NewReader(fake.NewClientBuilder().WithScheme(scheme).WithObjects(scheduled("base", "dev", 2), scheduled("office", "dev", 5), &clusterv1.MachineDeployment{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers", Labels: map[string]string{"tier": "dev"}},
 		Spec:       clusterv1.MachineDeploymentSpec{ClusterName: "dev", Replicas: new(int32(5))},
-	}).Build()}
+	}).Build(), "")
 	see := func(sp *v1alpha1.ScheduledPool) *forecast.Preview {
 		p, err := forecast.Pool(inputs.PoolObjects{ScheduledPool: sp}, nil, time.Now(), "", 1)
 		g.Expect(err).NotTo(HaveOccurred())
@@ -243,7 +243,7 @@ func TestPreviewAndExplainNameAControlPlaneThatIsNotScheduled(t *testing.T) {
 	md.Spec.Template.Labels = map[string]string{"rke.cattle.io/etcd-role": "true"}
 	c, _ := countingClient(g, []client.Object{sp, md})
 	var warnings strings.Builder
-	r := Reader{management: c}.WithWarnings(&warnings)
+	r := NewReader(c, "").WithWarnings(&warnings)
 
 	g.Expect(r.PoolChanges(t.Context(), sp, Pending{}, time.Now())).To(BeEmpty())
 	g.Expect(warnings.String()).To(ContainSubstring(notScheduled))

@@ -38,6 +38,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
 
@@ -45,8 +46,8 @@ import (
 // The client rejects lists of the forbidden types.
 func countingClient(g Gomega, objects []client.Object, forbidden ...string) (client.Client, map[string]int) {
 	scheme, requests := runtime.NewScheme(), map[string]int{}
-	kinds := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
-	g.Expect(kinds.AddToScheme(scheme)).To(Succeed())
+	builder := runtime.NewSchemeBuilder(clientgoscheme.AddToScheme, clusterv1.AddToScheme, v1alpha1.AddToScheme)
+	g.Expect(builder.AddToScheme(scheme)).To(Succeed())
 	var mutex sync.Mutex
 	count := func(o runtime.Object) string {
 		mutex.Lock()
@@ -55,7 +56,8 @@ func countingClient(g Gomega, objects []client.Object, forbidden ...string) (cli
 		requests[name]++
 		return name
 	}
-	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithInterceptorFuncs(interceptor.Funcs{
+	nodeName := func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }
+	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(objects...).WithIndex(&corev1.Pod{}, "spec.nodeName", nodeName).WithInterceptorFuncs(interceptor.Funcs{
 		Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
 			count(o)
 			return c.Get(ctx, key, o, options...)
@@ -89,7 +91,8 @@ func TestSnapshotListsEachKindOnce(t *testing.T) {
 	g := NewWithT(t)
 	keys, objects := scheduledFleet()
 	c, requests := countingClient(g, objects)
-	r := Reader{management: c}.Snapshot(true)
+	r := NewReader(c, "")
+	r.Prefetch(t.Context(), "", kinds.SharedSchedule, kinds.ScheduleOverride)
 	for _, key := range keys {
 		g.Expect(r.Named(t.Context(), key)).To(ConsistOf(HaveField("Machine.Namespace", key.Namespace)))
 		g.Expect(r.Inputs(t.Context(), key)).To(And(HaveField("Override.Namespace", key.Namespace), HaveField("Shared", HaveKey(key)), HaveField("Cluster", BeNil())))
@@ -101,7 +104,7 @@ func TestSnapshotListsEachKindOnce(t *testing.T) {
 	g.Expect(requests).To(And(HaveKeyWithValue("Secret", 2), Not(HaveKey("SecretList"))), "one kubeconfig for each Cluster")
 
 	g.Expect(c.Delete(t.Context(), objects[0])).To(Succeed())
-	g.Expect(r.Direct().Inputs(t.Context(), keys[0])).To(BeZero())
+	g.Expect(r.Refresh().Inputs(t.Context(), keys[0])).To(BeZero())
 }
 
 func TestOverviewListsEachKindOnce(t *testing.T) {
@@ -112,7 +115,7 @@ func TestOverviewListsEachKindOnce(t *testing.T) {
 		objects = append(objects, &clusterv1.MachineDeployment{ObjectMeta: named}, &v1alpha1.ScheduledPool{ObjectMeta: named, Spec: v1alpha1.ScheduledPoolSpec{MachineDeployment: key.Name}})
 	}
 	c, requests := countingClient(g, objects)
-	g.Expect(Reader{management: c}.Overview(t.Context(), overview.Options{Now: time.Now()})).To(HaveField("Items", HaveLen(3*len(keys))))
+	g.Expect(NewReader(c, "").Overview(t.Context(), overview.Options{Now: time.Now()})).To(HaveField("Items", HaveLen(3*len(keys))))
 	g.Expect(requests).To(And(HaveLen(11), HaveEach(1)))
 }
 
@@ -120,25 +123,41 @@ func TestSnapshotGetsObjectsThatTheUserMayNotList(t *testing.T) {
 	g := NewWithT(t)
 	keys, objects := scheduledFleet()
 	c, requests := countingClient(g, objects, "ScheduleOverrideList")
-	r := Reader{management: c}.Snapshot(true)
+	r := NewReader(c, "")
 	for _, key := range keys {
 		g.Expect(r.Inputs(t.Context(), key)).To(HaveField("Override.Namespace", key.Namespace))
 	}
 	g.Expect(requests).To(HaveKeyWithValue("ScheduleOverrideList", 3), "all namespaces, and then each of the two")
 }
 
-func TestSnapshotListsAgentPodsOnceForAllNodes(t *testing.T) {
-	g, nodes := NewWithT(t), []string{"a", "b"}
+func TestSnapshotListsAKindOnlyForASecondObject(t *testing.T) {
+	g := NewWithT(t)
+	keys, objects := scheduledFleet()
+	c, requests := countingClient(g, objects)
+	r := NewReader(c, "")
+	for range 2 {
+		g.Expect(r.Get(t.Context(), kinds.Machine, keys[0])).To(HaveField("Name", keys[0].Name))
+	}
+	g.Expect(requests).To(Equal(map[string]int{"Machine": 1}))
+
+	for _, key := range keys {
+		g.Expect(r.Get(t.Context(), kinds.Machine, key)).To(HaveField("Name", key.Name))
+	}
+	g.Expect(requests).To(Equal(map[string]int{"Machine": 1, "MachineList": 1}))
+}
+
+func TestSnapshotListsAgentPodsOnceForAllFurtherNodes(t *testing.T) {
+	g, nodes := NewWithT(t), []string{"a", "b", "c", "d"}
 	var pods []client.Object
 	for _, node := range nodes {
 		pods = append(pods, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "cni", Name: node}, Spec: corev1.PodSpec{NodeName: node}})
 	}
 	c, requests := countingClient(g, pods)
-	r := Reader{management: c}.Snapshot(false)
+	r := NewReader(c, "")
 	for _, node := range nodes {
-		objects, err := r.agentReader(t.Context(), c, client.ObjectKey{Name: "dev"}, node)("cni")
+		objects, err := r.agentReader(t.Context(), r.management, client.ObjectKey{Name: "dev"}, node)("cni")
 		g.Expect(err).NotTo(HaveOccurred())
 		g.Expect(objects.podsByNode[node]).To(ConsistOf(HaveField("Name", node)))
 	}
-	g.Expect(requests).To(Equal(map[string]int{"PodList": 1, "DaemonSetList": 1}))
+	g.Expect(requests).To(Equal(map[string]int{"PodList": 3, "DaemonSetList": 1}), "the first Node needs its own Pods and the pending ones")
 }

@@ -28,15 +28,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
-// policyCheck finds out whether the admission policy for takeOver is in effect in one namespace. It sends at most one
-// dry run.
+// policyCheck finds out whether the admission policy for takeOver is in effect. It sends at most one dry run for
+// each namespace.
 type policyCheck struct {
 	reader Reader
 	// stored evaluates the schedules in the cluster, without the pending ones.
-	stored  *schedules.Evaluator
-	done    bool
-	applies bool
-	err     error
+	stored *schedules.Evaluator
 }
 
 // obstacle returns nil unless a tool pins a pool because takeOver lacks its policy. It warns if a tool will reset
@@ -62,19 +59,16 @@ func (c *policyCheck) isMissing(ctx context.Context, p pool.Pool) bool {
 	if p.State().TakenOver {
 		return false
 	}
-	if !c.done {
-		c.applies, c.err = ownership.PolicyApplies(ctx, c.reader.management, p)
-		c.done = true
-	}
 
+	applies, err := c.reader.snapshot.policies.Get(p.GetNamespace(), func() (bool, error) { return ownership.PolicyApplies(ctx, c.reader.direct, p) })
 	switch {
-	case c.err == nil:
-		return !c.applies
+	case err == nil:
+		return !applies
 	case c.managerHasChecked(ctx, p):
 		return true
 	}
 
-	c.reader.warn("the result assumes that the admission policy for takeOver is in effect, because of an error while " + c.err.Error())
+	c.reader.warn("the result assumes that the admission policy for takeOver is in effect, because of an error while " + err.Error())
 	return false
 }
 

@@ -38,6 +38,7 @@ import (
 // FindUsers lists the objects that reference a SharedSchedule in ref (members), or only in exceptionsFrom (importers).
 // If it returns an error, the lists may be incomplete.
 func FindUsers(ctx context.Context, management live.Reader, shared client.ObjectKey) (members, importers []selection.Ref, incomplete error) {
+	management.Prefetch(ctx, metav1.NamespaceAll, kinds.Schedules...)
 	for _, kind := range kinds.Schedules {
 		objects, err := management.List(ctx, kind, metav1.NamespaceAll, labels.Everything())
 		if apierrors.IsForbidden(err) {
@@ -55,6 +56,10 @@ func FindUsers(ctx context.Context, management live.Reader, shared client.Object
 				importers = append(importers, selection.RefTo(kind, o))
 			}
 		}
+	}
+
+	if slices.ContainsFunc(members, func(member selection.Ref) bool { return member.Namespace != shared.Namespace }) {
+		management.Prefetch(ctx, metav1.NamespaceAll, kinds.Cluster, kinds.ScheduleOverride, kinds.Booking) // Most callers read the members next.
 	}
 	return members, importers, incomplete
 }

@@ -43,7 +43,7 @@ func completeObjects(f cli.Factory, kinds []schema.GroupVersionKind) cobra.Compl
 				return nil, cobra.ShellCompDirectiveNoFileComp
 			}
 		}
-		if management, namespace, err := f.ManagementReader(); err == nil {
+		if management, namespace, err := f.ManagementReader(false); err == nil {
 			refs, _ := s.list(cmd.Context(), management, namespace) // A shell cannot show errors during completion.
 			for _, ref := range refs {
 				candidates = append(candidates, prefix+ref.Name)

@@ -43,7 +43,6 @@ import (
 
 // groupResolver finds the schedules of groups: Clusters, MachineDeployments and MachinePools.
 type groupResolver struct {
-	// management is a snapshot.
 	management live.Reader
 	warnings   io.Writer
 	// pauses is true if the result includes the pools for which [HasOwnPause] is true.
@@ -56,8 +55,8 @@ type groupResolver struct {
 	schedules map[Ref]*v1alpha1.ScheduledPool
 }
 
-func newGroupResolver(snapshot live.Reader, warnings io.Writer) *groupResolver {
-	return &groupResolver{management: snapshot, warnings: warnings, pools: sets.New[Ref](), schedules: map[Ref]*v1alpha1.ScheduledPool{}}
+func newGroupResolver(management live.Reader, warnings io.Writer) *groupResolver {
+	return &groupResolver{management: management, warnings: warnings, pools: sets.New[Ref](), schedules: map[Ref]*v1alpha1.ScheduledPool{}}
 }
 
 // PoolRef returns the reference to a MachineDeployment or MachinePool.

@@ -74,13 +74,13 @@ func (s Selection) isComparedWithStatus() bool {
 
 // compareWithStatus returns warnings about the rows of status that a command leaves out, and about the schedules that only
 // the command selects. Another warning has named the objects in reported.
-func (s Selection) compareWithStatus(ctx context.Context, snapshot live.Reader, namespace string, selected, reported []Ref) []string {
+func (s Selection) compareWithStatus(ctx context.Context, management live.Reader, namespace string, selected, reported []Ref) []string {
 	if !s.isComparedWithStatus() {
 		return nil
 	}
 
 	scope, _ := s.Scope(namespace)
-	report, err := snapshot.Overview(ctx, overview.Options{Namespace: scope, Cluster: s.Cluster, Selector: s.Selector, Now: time.Now()})
+	report, err := management.Overview(ctx, overview.Options{Namespace: scope, Cluster: s.Cluster, Selector: s.Selector, Now: time.Now()})
 	if err != nil {
 		return []string{"the selection cannot be compared with that of `kubectl 5spot status`: " + err.Error()}
 	}

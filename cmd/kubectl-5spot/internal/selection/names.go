@@ -42,6 +42,9 @@ func (s Selection) withClusterNames(ctx context.Context, management live.Reader,
 			continue
 		}
 		ref.Namespace = namespace
+		if _, err := management.Get(ctx, kinds.ScheduledMachine, ref.Key()); err == nil {
+			continue // It takes precedence, so a failure to read the Clusters does not matter.
+		}
 		_, err := management.Get(ctx, kinds.Cluster, ref.Key())
 		if cli.IsUnreachable(err) {
 			return nil, err
@@ -76,8 +79,8 @@ func isOutOfSight(err error) bool {
 }
 
 // visitOrFallBack calls visit for ref. If that finds nothing for a name without a type, it tries the ScheduledPool.
-func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit func(live.Reader, Ref) error) error {
-	err := visit(management, ref)
+func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit func(Ref) error) error {
+	err := visit(ref)
 	if !ref.Kind.Empty() || !cli.IsNotFound(err) {
 		return orSuggestPools(ctx, management, ref, err)
 	}
@@ -86,7 +89,7 @@ func visitOrFallBack(ctx context.Context, management live.Reader, ref Ref, visit
 	asPool.Kind = kinds.ScheduledPool
 	_, poolErr := management.Get(ctx, asPool.Kind, asPool.Key())
 	if poolErr == nil {
-		return visit(management, asPool)
+		return visit(asPool)
 	}
 	if hint := SuggestType(ctx, management, ref, append(slices.Clone(kinds.Groups), kinds.SharedSchedule)); hint != nil {
 		return hint

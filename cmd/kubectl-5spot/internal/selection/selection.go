@@ -66,7 +66,7 @@ type Selection struct {
 	// Kinds are the kinds to which the selector applies. It is empty if the user specified no type.
 	Kinds         []schema.GroupVersionKind
 	AllNamespaces bool
-	// ReadOnly is true if the command changes nothing, so that it can read the selected objects from a snapshot.
+	// ReadOnly is true if the command changes nothing.
 	ReadOnly bool
 	// Starts is true for the start command, whose errors suggest a Booking.
 	Starts bool
@@ -239,7 +239,7 @@ func (s Selection) targets(ctx context.Context, management live.Reader, namespac
 		warnings = io.Discard
 	}
 
-	groups := newGroupResolver(management.Snapshot(s.AllNamespaces), warnings)
+	groups := newGroupResolver(management, warnings)
 	groups.pauses = s.Pauses
 	groups.coversStatus = s.CoversStatus && s.Cluster == ""
 	refs, err = groups.expand(ctx, s, refs)
@@ -267,15 +267,11 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 		return Resolved{}, err
 	}
 
-	management, namespace, err := f.ManagementReader()
+	management, namespace, err := f.Connect(cmd, s.AllNamespaces)
 	if err != nil {
 		return Resolved{}, err
 	}
 
-	management = management.WithWarnings(cmd.ErrOrStderr())
-	if s.ReadOnly && s.Selector != nil {
-		management = management.Snapshot(s.AllNamespaces)
-	}
 	if s.ReadOnly {
 		s.Refs, err = s.withClusterNames(ctx, management, namespace)
 		if err != nil {
@@ -288,28 +284,18 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 		return Resolved{}, err
 	}
 
-	snapshot := management.Snapshot(s.AllNamespaces)
-	leftOut, warnings := s.leftOutByType(ctx, snapshot, namespace)
+	leftOut, warnings := s.leftOutByType(ctx, management, namespace)
 	found := Resolved{Management: management, Namespace: namespace, Refs: refs, leavesOutPools: len(warnings) > 0}
-	warnings = append(warnings, s.compareWithStatus(ctx, snapshot, namespace, refs, leftOut)...)
+	warnings = append(warnings, s.compareWithStatus(ctx, management, namespace, refs, leftOut)...)
 	for _, warning := range warnings {
 		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
 	}
 	return found, nil
 }
 
-// ForEach calls visit for each object that [Resolve] finds, and returns all errors. It continues after an error, unless
-// the cluster is unreachable: every further request would wait for the same timeout.
-func ForEach(f cli.Factory, cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
-	found, err := Resolve(f, cmd, s)
-	if err != nil {
-		return err
-	}
-	return found.ForEach(cmd, s, visit)
-}
-
-// ForEach is like the function [ForEach], for objects that have already been found.
-func (found Resolved) ForEach(cmd *cobra.Command, s *Selection, visit func(live.Reader, Ref) error) error {
+// ForEach calls visit for each object, and returns all errors. It continues after an error, unless the cluster is
+// unreachable: every further request would wait for the same timeout.
+func (found Resolved) ForEach(cmd *cobra.Command, s *Selection, visit func(Ref) error) error {
 	refs := found.Refs
 	_, scope := s.Scope(found.Namespace)
 	switch {

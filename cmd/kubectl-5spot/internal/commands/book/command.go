@@ -108,7 +108,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		f.WarnIfManagerIsDown(cmd)
+		cli.WarnIfManagerIsDown(cmd, run.Management)
 		return run.execute(cmd.Context())
 	}
 	return cmd

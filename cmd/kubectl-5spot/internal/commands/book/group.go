@@ -109,7 +109,7 @@ func (r *bookRun) checkTypedTimes(ctx context.Context) error {
 			return err
 		}
 		for _, b := range requests {
-			found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+			found, err := r.Management.TargetsWithout(ctx, b, r.now)
 			if cli.IsUnreachable(err) {
 				return err
 			}
@@ -189,7 +189,7 @@ func (r *bookRun) requestsFor(ctx context.Context, cluster client.ObjectKey) (re
 // cancelled. It omits those that it cannot read, because a Booking does not need them.
 func (r *bookRun) leavingMachines(ctx context.Context, cluster client.ObjectKey) []string {
 	var names []string
-	machines, _ := r.snapshot.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
+	machines, _ := r.Management.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
 	for _, o := range machines {
 		sm := o.(*v1alpha1.ScheduledMachine)
 		if sm.Spec.ClusterName == cluster.Name && sm.Status.MachineRef != nil && !scheduled.HasRunningMachine(sm) {
@@ -198,14 +198,14 @@ func (r *bookRun) leavingMachines(ctx context.Context, cluster client.ObjectKey)
 	}
 
 	for _, kind := range []schema.GroupVersionKind{kinds.MachineDeployment, kinds.MachinePool} {
-		pools, _ := r.snapshot.List(ctx, kind, cluster.Namespace, labels.Everything())
+		pools, _ := r.Management.List(ctx, kind, cluster.Namespace, labels.Everything())
 		for _, o := range pools {
 			p := pool.Of(o)
 			if p.ClusterName() != cluster.Name || !p.WasScheduled() {
 				continue
 			}
 			key, value := p.MemberLabel()
-			members, _ := r.snapshot.List(ctx, kinds.Machine, cluster.Namespace, labels.Set{key: value}.AsSelector())
+			members, _ := r.Management.List(ctx, kinds.Machine, cluster.Namespace, labels.Set{key: value}.AsSelector())
 			for _, machine := range members {
 				if !machine.GetDeletionTimestamp().IsZero() {
 					names = append(names, machine.GetName())
@@ -219,7 +219,7 @@ func (r *bookRun) leavingMachines(ctx context.Context, cluster client.ObjectKey)
 // needsBookingOfAllPools reports whether the group needs the Booking that names no schedule. With --only-running, that is
 // the case only for the ClusterClass variable, which has no name.
 func (r *bookRun) needsBookingOfAllPools(ctx context.Context, b *v1alpha1.Booking, hasOthers bool) (bool, error) {
-	found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+	found, err := r.Management.TargetsWithout(ctx, b, r.now)
 	switch {
 	case found.IsUnscheduled(b):
 		return !hasOthers && !r.onlyRunning, nil
@@ -265,7 +265,7 @@ func runsBy(t *targets.Target, name string) bool {
 // newMachineBookings returns a Booking without times for each running ScheduledMachine of a Cluster. A ScheduledMachine
 // that the group keeps running counts even while its Machine is being replaced, so that a repeated command extends it.
 func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectKey) ([]*v1alpha1.Booking, error) {
-	machines, err := r.snapshot.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
+	machines, err := r.Management.List(ctx, kinds.ScheduledMachine, cluster.Namespace, labels.Everything())
 	if err != nil {
 		return nil, err
 	}
@@ -289,7 +289,7 @@ func (r *bookRun) newMachineBookings(ctx context.Context, cluster client.ObjectK
 // newScheduleBookings returns a Booking without times for each running peak of a Cluster or, with --only-running, for each
 // running ScheduledPool.
 func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.ObjectKey) (requests []*v1alpha1.Booking, warnings []string, err error) {
-	schedules, err := r.snapshot.List(ctx, kinds.ScheduledPool, cluster.Namespace, labels.Everything())
+	schedules, err := r.Management.List(ctx, kinds.ScheduledPool, cluster.Namespace, labels.Everything())
 	if err != nil {
 		return nil, nil, err
 	}
@@ -304,7 +304,7 @@ func (r *bookRun) newScheduleBookings(ctx context.Context, cluster client.Object
 		b := r.newBooking(cluster)
 		b.Name += "." + sp.Name
 		b.Spec.ScheduledPool = sp.Name
-		found, err := r.snapshot.TargetsWithout(ctx, b, r.now)
+		found, err := r.Management.TargetsWithout(ctx, b, r.now)
 		if err != nil {
 			return requests, warnings, err
 		}
@@ -336,7 +336,7 @@ func (r *bookRun) isInEffect(ctx context.Context, requested *v1alpha1.Booking) b
 
 // checkGroupIsOwn returns an error if the command that deletes the group would also delete another user's Booking.
 func (r *bookRun) checkGroupIsOwn(ctx context.Context, namespace string) error {
-	members, err := r.snapshot.List(ctx, kinds.Booking, namespace, labels.SelectorFromSet(labels.Set{groupLabel: r.group}))
+	members, err := r.Management.List(ctx, kinds.Booking, namespace, labels.SelectorFromSet(labels.Set{groupLabel: r.group}))
 	if err != nil && !apierrors.IsForbidden(err) {
 		return err
 	}

@@ -33,7 +33,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/targets"
@@ -54,8 +53,6 @@ type bookRun struct {
 
 	// Resolved holds the Clusters to book.
 	selection.Resolved
-	// snapshot reads the objects as they were before the run.
-	snapshot live.Reader
 	// zones holds the time zones of all booked schedules, if the user has typed a time.
 	zones scheduled.Zones
 	// group is the value of [groupLabel]. It is empty if the run creates only one Booking.
@@ -76,7 +73,6 @@ type bookingRequest struct {
 }
 
 func (r *bookRun) execute(ctx context.Context) (err error) {
-	r.snapshot = r.Management.Snapshot(r.clusters.AllNamespaces)
 	if r.isGroup(r.clusters) {
 		err = r.bookGroup(ctx)
 	} else {
@@ -148,7 +144,7 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 		return bookingRequest{}, err
 	}
 
-	before, unreadable := r.snapshot.TargetsWithout(ctx, expected, r.now)
+	before, unreadable := r.Management.TargetsWithout(ctx, expected, r.now)
 	if unreadable != nil && !apierrors.IsForbidden(unreadable) {
 		return bookingRequest{}, unreadable
 	}
@@ -191,7 +187,7 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 // in place of a Cluster.
 func (r *bookRun) explainMismatch(ctx context.Context, b *v1alpha1.Booking, found targets.Result) error {
 	key := client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName}
-	_, err := r.snapshot.Get(ctx, kinds.ScheduledMachine, key)
+	_, err := r.Management.Get(ctx, kinds.ScheduledMachine, key)
 	if err == nil && found.Mismatch.Reason == v1alpha1.ClusterNotFoundReason {
 		return fmt.Errorf("%s is a ScheduledMachine, not a Cluster: run `kubectl 5spot start sm/%[1]s -n %s --for 1h`, "+
 			"or book its Cluster with --schedule sm/%[1]s", key.Name, key.Namespace)
@@ -205,7 +201,7 @@ func (r *bookRun) readExisting(ctx context.Context, requested *v1alpha1.Booking)
 		return nil, nil
 	}
 
-	o, err := r.snapshot.Get(ctx, kinds.Booking, client.ObjectKeyFromObject(requested))
+	o, err := r.Management.Get(ctx, kinds.Booking, client.ObjectKeyFromObject(requested))
 	switch {
 	case cli.IsNotFound(err):
 		return nil, nil
@@ -228,7 +224,7 @@ func applyRequest(existing, requested *v1alpha1.Booking, now time.Time) (*v1alph
 
 // report prints the period and the effects of a stored Booking.
 func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha1.Booking) {
-	after, unreadable := r.snapshot.TargetsWith(ctx, b, r.now)
+	after, unreadable := r.Management.TargetsWith(ctx, b, r.now)
 	r.warn(b, describeCoveringNotices(after, bookings.StartAfter(b, r.now))...)
 	fmt.Fprintln(r.messages, r.prefix(b)+describeBookedPeriod(b, request.plan, r.now)+cli.DryRunSuffixes[r.dryRun])
 	excludedDay := r.period.describeExcludedDay(request.plan, request.requested.Spec.Until.Time)
@@ -245,8 +241,8 @@ func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha
 	before := request.before
 	if slices.ContainsFunc(after.Targets, lacksExceptions) { // A forecast omits such a schedule while it is inactive.
 		start := bookings.StartAfter(b, r.now)
-		before, _ = r.snapshot.TargetsWithout(ctx, b, start) // The same objects were read above.
-		after, _ = r.snapshot.TargetsWith(ctx, b, start)
+		before, _ = r.Management.TargetsWithout(ctx, b, start) // The same objects were read above.
+		after, _ = r.Management.TargetsWith(ctx, b, start)
 	}
 
 	effects, warnings := describeBookingEffects(b, before, after, r.now)

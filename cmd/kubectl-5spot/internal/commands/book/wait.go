@@ -76,7 +76,7 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 // Nodes directly.
 func (r *bookRun) hasCurrentStatus(ctx context.Context) (bool, error) {
 	namespace, _ := r.clusters.Scope(r.Namespace)
-	report, err := r.Management.Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
+	report, err := r.Management.Refresh().Overview(ctx, overview.Options{Namespace: namespace, Includes: r.awaits, Now: time.Now()})
 	if err != nil {
 		return false, err
 	}
@@ -102,6 +102,7 @@ type bookingWait struct {
 
 // poll reports whether the wait is over. It returns an error if waiting cannot help.
 func (w *bookingWait) poll(ctx context.Context) (bool, error) {
+	w.management = w.management.Refresh()
 	o, err := w.management.Get(ctx, kinds.Booking, w.key)
 	if cli.IsTemporary(err) {
 		w.progress = err.Error()
@@ -137,7 +138,7 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 
 // staysStopped reports whether a target of a Booking is still stopped at the deadline, or at the end of the Booking.
 func (w *bookingWait) staysStopped(ctx context.Context, b *v1alpha1.Booking) bool {
-	found, err := w.management.Snapshot(false).TargetsWith(ctx, b, time.Now())
+	found, err := w.management.TargetsWith(ctx, b, time.Now())
 	if err != nil { // The end of the stop is unknown, so waiting may help.
 		return false
 	}

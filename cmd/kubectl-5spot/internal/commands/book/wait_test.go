@@ -99,7 +99,7 @@ func TestBookingWaitContinuesIfAStopEndsInTime(t *testing.T) {
 		g := NewWithT(t)
 		f := bookedWithStatus(v1alpha1.OverriddenOffReason, false, stop)
 		plugintest.LogInToFleet(t, f)
-		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader()
+		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader(false)
 		g.Expect(err).NotTo(HaveOccurred())
 		w := &bookingWait{management: management, key: client.ObjectKey{Namespace: namespace, Name: "ci"}, deadline: f.Now.Add(5 * time.Hour)}
 		done, err := w.poll(t.Context())
@@ -118,7 +118,7 @@ func TestBookWaitsOnlyForAPendingStatusOfTheBookedPools(t *testing.T) {
 		b := f.Book("dev", "ci", 0, time.Hour)
 		b.Spec.ScheduledPool = booked
 		plugintest.LogInToFleet(t, f)
-		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader()
+		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader(false)
 		g.Expect(err).NotTo(HaveOccurred())
 		r := &bookRun{Resolved: selection.Resolved{Management: management, Namespace: namespace}, awaited: []*v1alpha1.Booking{b}}
 		g.Expect(r.hasCurrentStatus(t.Context())).To(Equal(!waits), booked)

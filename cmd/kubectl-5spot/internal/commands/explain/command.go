@@ -86,12 +86,19 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		s.KeepsPools = true
 		s.CoversStatus = true
 		s.NamesMachines = true
-		run := &explainRun{selection: &s}
+		selected, err := selection.Resolve(f, cmd, &s)
+		if err != nil {
+			return err
+		}
+
+		ctx := cmd.Context()
+		selected.Management = waitForFirstStatus(ctx, selected.Management, selected.Refs)
+		run := newExplainRun(ctx, &s, selected)
 		var all []explanation
-		err = selection.ForEach(f, cmd, &s, func(management live.Reader, ref selection.Ref) error {
-			found, err := run.explainObject(cmd.Context(), management, ref)
+		err = selected.ForEach(cmd, &s, func(ref selection.Ref) error {
+			found, err := run.explainObject(ctx, selected.Management, ref)
 			for i := range found {
-				run.addVerdict(cmd.Context(), management, &found[i])
+				run.addVerdict(ctx, selected.Management, &found[i])
 			}
 			all = append(all, found...)
 			return err
@@ -167,7 +174,7 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 		answers, err = explainBooking(ctx, management, ref, r.zoneOf(ctx, management, ref))
 	case kinds.NodeGate:
 		var o client.Object
-		if o, err = management.Snapshot(false).Get(ctx, ref.Kind, ref.Key()); err == nil { // The user may only be allowed to list gates.
+		if o, err = management.Get(ctx, ref.Kind, ref.Key()); err == nil {
 			answers = []situation.Answer{situation.NodeGate(o.(*v1alpha1.NodeGate))}
 		}
 	case kinds.AetherInstallation: // Its verdict describes any problem.
@@ -255,12 +262,7 @@ func explainUnmanagedNode(ctx context.Context, management live.Reader, ref selec
 func findSituations(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Situation, error) {
 	key, namespace := ref.Key(), ref.Namespace
 	if ref.MatchesKind(kinds.ScheduledMachine) {
-		reader := management
-		s, err := waitForFirstStatus(ctx, func() (situation.Situation, error) {
-			s, err := reader.Situation(ctx, key)
-			reader = reader.Direct() // A snapshot would never show the new status.
-			return s, err
-		})
+		s, err := management.Situation(ctx, key)
 		switch {
 		case s.ScheduledMachine != nil && (err == nil || apierrors.IsForbidden(err)):
 			return []situation.Situation{s}, err
@@ -299,13 +301,24 @@ func findSituations(ctx context.Context, management live.Reader, ref selection.R
 // firstStatusTimeout is how long explain waits for the controller to write the status of a new ScheduledMachine.
 const firstStatusTimeout = 5 * time.Second
 
-// waitForFirstStatus repeats read while the ScheduledMachine was just created and has no status yet. Otherwise,
-// running explain right after kubectl apply would wrongly suggest that the manager is down.
-func waitForFirstStatus(ctx context.Context, read func() (situation.Situation, error)) (s situation.Situation, err error) {
-	// A timeout is not an error: the result of the last read is returned.
+// waitForFirstStatus returns a snapshot in which each ScheduledMachine that was just created has a status, unless that
+// takes too long. Otherwise, running explain right after kubectl apply would wrongly suggest that the manager is down.
+func waitForFirstStatus(ctx context.Context, management live.Reader, refs []selection.Ref) live.Reader {
+	isNew := func(ref selection.Ref) bool {
+		if !ref.MatchesKind(kinds.ScheduledMachine) {
+			return false
+		}
+		o, _ := management.Get(ctx, kinds.ScheduledMachine, ref.Key()) // The explanation reports the error.
+		sm, exists := o.(*v1alpha1.ScheduledMachine)
+		return exists && situation.Situation{ScheduledMachine: sm}.Unseen() && time.Since(sm.CreationTimestamp.Time) <= firstStatusTimeout
+	}
+
 	_ = wait.PollUntilContextTimeout(ctx, firstStatusTimeout/20, firstStatusTimeout, true, func(context.Context) (bool, error) {
-		s, err = read()
-		return err != nil || !s.Unseen() || time.Since(s.ScheduledMachine.CreationTimestamp.Time) > firstStatusTimeout, nil
+		if !slices.ContainsFunc(refs, isNew) {
+			return true, nil
+		}
+		management = management.Refresh()
+		return false, nil
 	})
-	return s, cmp.Or(err, ctx.Err())
+	return management
 }

@@ -17,6 +17,9 @@ limitations under the License.
 package explain
 
 import (
+	"net/http"
+	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -28,36 +31,38 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
 var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewCommand) })
 
-func TestExplainWaitsForFirstStatus(t *testing.T) {
+func TestExplainWaitsForTheFirstStatusOfANewScheduledMachine(t *testing.T) {
 	for _, row := range []struct {
-		what  string
+		name  string
 		age   time.Duration
-		looks int
-	}{
-		{"created just now", 0, 3},
-		{"without status for a long time", time.Minute, 1},
-	} {
-		t.Run(row.what, func(t *testing.T) {
-			g, looks := NewWithT(t), 0
-			s, err := waitForFirstStatus(t.Context(), func() (situation.Situation, error) {
-				looks++
-				sm := &v1alpha1.ScheduledMachine{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(time.Now().Add(-row.age))}}
-				if looks == 3 {
-					sm.Status.Conditions = []metav1.Condition{{Type: v1alpha1.ScheduleActiveCondition}}
-				}
-				return situation.Situation{ScheduledMachine: sm}, nil
-			})
-			g.Expect(err).NotTo(HaveOccurred())
-			g.Expect(looks).To(Equal(row.looks))
-			g.Expect(s.Unseen()).To(Equal(row.looks == 1))
-		})
+		waits bool
+	}{{"desk", 0, true}, {"dev", 0, true}, {"desk", time.Minute, false}} {
+		g := NewWithT(t)
+		f := &fleetfixture.Fleet{Now: time.Now()}
+		desk := f.Machine(f.Cluster("dev").Name, "desk", v1alpha1.Schedule{OnDemand: true}, false)
+		desk.CreationTimestamp = metav1.NewTime(f.Now.Add(-row.age))
+		conditions.Set(desk, metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: "Inactive"})
+		reconciled := desk.DeepCopy()
+		desk.Status = v1alpha1.ScheduledMachineStatus{}
+
+		server := plugintest.LogInToFleet(t, f)
+		var reads atomic.Int32
+		server.BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
+			if strings.Contains(r.URL.Path, "/scheduledmachines") && reads.Add(1) == 2 {
+				server.Put(reconciled)
+			}
+			return true
+		}
+
+		out, _, err := plugin.ExecuteLine(t, "explain "+row.name)
+		g.Expect(strings.HasPrefix(out, "OK"), err).To(Equal(row.waits), out)
+		g.Expect(reads.Load() > 1).To(Equal(row.waits))
 	}
 }
 

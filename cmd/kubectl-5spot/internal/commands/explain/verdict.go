@@ -21,6 +21,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"k8s.io/utils/ptr"
@@ -42,20 +43,21 @@ import (
 // explainRun is one execution of the explain command.
 type explainRun struct {
 	selection *selection.Selection
-	// fleet is what `kubectl 5spot status` prints. It is nil until [explainRun.readFleet] has read it.
-	fleet *overview.Report
+	// fleet returns the report of `kubectl 5spot status`. It is empty if it cannot be read.
+	fleet func() *overview.Report
 }
 
-// readFleet returns the report of `kubectl 5spot status`. It is empty if it cannot be read.
-func (r *explainRun) readFleet(ctx context.Context, management live.Reader, namespace string) *overview.Report {
-	if r.fleet != nil {
-		return r.fleet
-	}
+// newExplainRun starts to read the report, whose check of the manager can overlap with the other requests.
+func newExplainRun(ctx context.Context, s *selection.Selection, selected selection.Resolved) *explainRun {
 	options := overview.Options{CheckManager: true, Now: time.Now().Truncate(time.Second)}
-	options.Namespace, _ = r.selection.Scope(namespace)
-	report, _ := management.Overview(ctx, options) // The status of each object stands in for it.
-	r.fleet = cmp.Or(report, &overview.Report{At: options.Now})
-	return r.fleet
+	options.Namespace, _ = s.Scope(selected.Namespace)
+	fleet := sync.OnceValue(func() *overview.Report {
+		report, _ := selected.Management.Overview(ctx, options) // The status of each object stands in for it.
+		return cmp.Or(report, &overview.Report{At: options.Now})
+	})
+
+	go fleet()
+	return &explainRun{selection: s, fleet: fleet}
 }
 
 // clusterOf returns the only Cluster through which the user has selected an object, or "".
@@ -72,7 +74,7 @@ func (r *explainRun) clusterOf(ref selection.Ref) string {
 // user who may not list the object, it returns the verdict in the status of that object, if it has one.
 func (r *explainRun) verdictOn(ctx context.Context, management live.Reader, ref selection.Ref) (overview.Item, bool) {
 	cluster := r.clusterOf(ref)
-	row, found := r.readFleet(ctx, management, ref.Namespace).Worst(func(item overview.Item) bool {
+	row, found := r.fleet().Worst(func(item overview.Item) bool {
 		inCluster := cluster == "" || item.Cluster == cluster
 		return item.Namespace == ref.Namespace && inCluster && ref.IncludesItem(item)
 	})
@@ -103,7 +105,7 @@ func (r *explainRun) zoneOf(ctx context.Context, management live.Reader, ref sel
 	if !isBooking {
 		return management.ZoneOf(ctx, o)
 	}
-	found, _ := management.Snapshot(false).TargetsWith(ctx, booking, time.Now()) // UTC applies after an error.
+	found, _ := management.TargetsWith(ctx, booking, time.Now()) // UTC applies after an error.
 	return scheduled.ZoneOfTargets(found)
 }
 
@@ -128,7 +130,7 @@ func (r *explainRun) addVerdict(ctx context.Context, management live.Reader, e *
 
 	row.Message = cmp.Or(row.Message, row.Cause)
 	e.Verdict = &row.Finding
-	e.causes = []string{r.fleet.Manager}
+	e.causes = []string{r.fleet().Manager}
 	if row.Health != health.OK {
 		e.causes = append(e.causes, row.Message)
 	}

@@ -73,13 +73,13 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		management, namespace, err := f.ManagementReader()
+		management, namespace, err := f.Connect(cmd, s.AllNamespaces)
 		if err != nil {
 			return err
 		}
 		namespace, scope := s.Scope(namespace)
-		management = management.Snapshot(s.AllNamespaces)
-		found, err := management.WithWarnings(cmd.ErrOrStderr()).Nodes(cmd.Context(), namespace)
+		management.Prefetch(cmd.Context(), namespace, kinds.Machine)
+		found, err := management.Nodes(cmd.Context(), namespace)
 		if err != nil {
 			return err
 		}

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
@@ -135,6 +136,8 @@ func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *
 		run.selection.Starts = cmd.Name() == "start"
 		found, err := selection.Resolve(f, cmd, &run.selection)
 		if err == nil {
+			run.management = found.Management
+			run.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
 			err = o.checkUntil(run, found)
 		}
 		if err == nil {
@@ -142,13 +145,13 @@ func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *
 		}
 		run.report()
 		if len(run.pending.Overrides) > 0 {
-			f.WarnIfManagerIsDown(cmd)
+			cli.WarnIfManagerIsDown(cmd, run.management)
 		}
 		if run.output.Structured() {
 			err = cli.PrintResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.Single(), err)
 		}
 		if *shouldWait && run.dryRun == cli.DryRunNone && len(run.goals) > 0 {
-			err = errors.Join(err, waitForGoals(cmd.Context(), f, run.messages, run.goals, *timeout))
+			err = errors.Join(err, waitForGoals(cmd.Context(), run.management, run.messages, run.goals, *timeout))
 		}
 		return err
 	}

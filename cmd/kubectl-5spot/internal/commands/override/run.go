@@ -26,7 +26,6 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/printers"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
@@ -54,9 +53,9 @@ type overrideRun struct {
 	overrides []*v1alpha1.ScheduleOverride
 	goals     []goal
 
-	// before is a snapshot from which pools are read, and pending holds the overrides that have changed since.
-	before  *live.Reader
-	pending live.Pending
+	// pending holds the overrides that the command has changed since management has read them.
+	management live.Reader
+	pending    live.Pending
 	// unreported holds the changes whose result has not been printed yet.
 	unreported []appliedChange
 }
@@ -67,24 +66,15 @@ type appliedChange struct {
 }
 
 // apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
-func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
-	var applied appliedChange
-	var override *v1alpha1.ScheduleOverride
-	// If another user has written the override since it was read, the decision and its warnings are outdated.
-	isOutdated := func(err error) bool { return applied.change.override != nil && status.IsStaleWrite(err) }
-	err := retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
-		applied, err = r.readAndDecide(management, ref)
-		if err != nil {
-			return err
-		}
-		override, err = r.write(management, applied.target, applied.change)
-		if err != nil {
-			return fmt.Errorf("%s: %w", r.label(applied.target.Ref), err)
-		}
-		return nil
-	})
+func (r *overrideRun) apply(ref selection.Ref) error {
+	applied, err := r.readAndDecide(ref)
 	if err != nil {
 		return err
+	}
+
+	override, err := r.writeOrDecideAgain(&applied)
+	if err != nil {
+		return fmt.Errorf("%s: %w", r.label(applied.target.Ref), err)
 	}
 
 	key := inputs.OverrideKey(applied.target.Object)
@@ -101,7 +91,7 @@ func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
 		return nil
 	}
 
-	override.SetGroupVersionKind(v1alpha1.GroupVersion.WithKind("ScheduleOverride"))
+	override.SetGroupVersionKind(kinds.ScheduleOverride)
 	override.ManagedFields = nil
 	r.overrides = append(r.overrides, override)
 	if r.output.Format == "name" {
@@ -111,21 +101,17 @@ func (r *overrideRun) apply(management live.Reader, ref selection.Ref) error {
 }
 
 // readAndDecide reads one object, and chooses its change.
-func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (appliedChange, error) {
-	target, err := findTarget(r.cmd.Context(), management, ref)
+func (r *overrideRun) readAndDecide(ref selection.Ref) (appliedChange, error) {
+	ctx := r.cmd.Context()
+	target, err := findTarget(ctx, r.management.After(r.pending), ref)
 	if err != nil {
 		return appliedChange{}, err
 	}
 
 	target.bySelector = !r.selection.Names(ref)
 	target.isBeingStopped = r.cmd.Name() == "stop"
-	if r.before == nil {
-		r.before = new(management.Snapshot(r.selection.AllNamespaces))
-		r.pending.Overrides = map[client.ObjectKey]*v1alpha1.ScheduleOverride{}
-	}
-
-	target.readPools(r.cmd.Context(), *r.before, r.pending, r.now)
-	target.readBookings(r.cmd.Context(), *r.before, r.now)
+	target.readPools(ctx, r.management, r.pending, r.now)
+	target.readBookings(ctx, r.management, r.now)
 	change, err := r.decide(target, r.now)
 	if err != nil {
 		return appliedChange{}, fmt.Errorf("%s: %w", r.label(target.Ref), err)
@@ -137,7 +123,7 @@ func (r *overrideRun) readAndDecide(management live.Reader, ref selection.Ref) (
 func (r *overrideRun) report() {
 	suffix := cli.DryRunSuffixes[r.dryRun]
 	for _, a := range r.unreported {
-		a.target.readPools(r.cmd.Context(), *r.before, r.pending, r.now)
+		a.target.readPools(r.cmd.Context(), r.management, r.pending, r.now)
 		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, r.now)
 		r.goals = append(r.goals, effects.goals...)
 		fmt.Fprintf(r.messages, "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
@@ -161,6 +147,29 @@ func (r *overrideRun) label(ref selection.Ref) string {
 		label = ref.Namespace + "/" + label
 	}
 	return label
+}
+
+// writeOrDecideAgain is like [overrideRun.write]. If another user has written the override since it was read, the decision
+// and its warnings are outdated, so it reads that override and replaces them.
+func (r *overrideRun) writeOrDecideAgain(a *appliedChange) (override *v1alpha1.ScheduleOverride, err error) {
+	management, isRetry := r.management, false
+	isOutdated := func(err error) bool { return a.change.override != nil && status.IsStaleWrite(err) }
+	err = retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
+		if isRetry {
+			management = management.Refresh()
+			if a.target.Override, err = management.OverrideOf(r.cmd.Context(), a.target.Object); err != nil {
+				return err
+			}
+			if a.change, err = r.decide(a.target, r.now); err != nil {
+				return err
+			}
+		}
+
+		isRetry = true
+		override, err = r.write(management, a.target, a.change)
+		return err
+	})
+	return override, err
 }
 
 // write carries out a change. It returns the target's override, which has a deletion timestamp if it was removed, or

@@ -17,6 +17,7 @@ limitations under the License.
 package override
 
 import (
+	"errors"
 	"net/http"
 	"strings"
 	"testing"
@@ -24,7 +25,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	"github.com/spf13/cobra"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/clock"
 	clocktesting "k8s.io/utils/clock/testing"
 
@@ -97,4 +100,41 @@ func TestStopGivesAllObjectsTheSameEndIfThatTimePassesMeanwhile(t *testing.T) {
 
 	out, _, err := pluginWithClock(now).ExecuteLine(t, "stop --all --until 09:14 -o jsonpath={.items[*].spec.until}")
 	NewWithT(t).Expect(strings.Fields(out), err).To(And(HaveLen(3), HaveEach("2027-01-05T09:14:00Z")))
+}
+
+// followSharedSchedule returns the ScheduledMachine desk, and the SharedSchedule nights that it follows.
+func followSharedSchedule() (*fleetfixture.Fleet, *v1alpha1.SharedSchedule) {
+	f, desk := plugintest.SleepingCluster()
+	nights := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: desk.Namespace, Name: "nights"}, Spec: fleetfixture.Weekdays("20:00", "06:00")}
+	desk.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: nights.Name}}
+	f.Objects = append(f.Objects, nights)
+	return f, nights
+}
+
+func TestResumeKnowsItsOwnEarlierChangeOnlyIfThatSucceeded(t *testing.T) {
+	g := NewWithT(t)
+	f, nights := followSharedSchedule()
+	f.Start(nights, time.Hour)
+
+	plugintest.LogInToFleet(t, f)
+	g.Expect(plugin.Execute(t, "resume", "sharedschedule/nights", "sm/desk")).To(ContainSubstring("sm/desk: following the schedule"))
+
+	plugintest.LogInToFleet(t, f).BeforeWrite = func(w http.ResponseWriter, _ *http.Request) bool {
+		plugintest.Respond(w, apierrors.NewForbidden(schema.GroupResource{}, "", errors.New("may not delete")))
+		return false
+	}
+	out, err := plugin.Execute(t, "resume", "sharedschedule/nights", "sm/desk")
+	g.Expect(err).To(MatchError(ContainSubstring("may not delete")))
+	g.Expect(out).To(ContainSubstring("sm/desk: the referenced SharedSchedule still has an override"))
+}
+
+func TestResumeKeepsAReclaimThatFollowsItsRead(t *testing.T) {
+	f, desk := plugintest.SleepingCluster()
+	f.Start(desk, time.Hour)
+	server := plugintest.LogInToFleet(t, f)
+	reclaim := environment.Override(desk, v1alpha1.OverrideReclaimed, time.Time{})
+	server.PutBeforeNextWrite(reclaim)
+
+	NewWithT(t).Expect(plugin.Execute(t, "resume", "desk")).Error().To(MatchError(ContainSubstring("just set it to Reclaimed")))
+	NewWithT(t).Expect(server.Find("scheduleoverrides", "", "")).To(ConsistOf(reclaim))
 }

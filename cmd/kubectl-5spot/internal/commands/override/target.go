@@ -94,7 +94,7 @@ func findTarget(ctx context.Context, management live.Reader, ref selection.Ref) 
 	found, err := scheduled.ReadTarget(ctx, management, ref)
 	target := overrideTarget{Target: found}
 	if err == nil && ref.Kind == kinds.SharedSchedule {
-		target.readMembers(ctx, management.Snapshot(true))
+		target.readMembers(ctx, management)
 	}
 	return target, err
 }

@@ -20,7 +20,6 @@ import (
 	"fmt"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 )
@@ -32,9 +31,8 @@ func (o *overrideOptions) checkUntil(run *overrideRun, found selection.Resolved)
 		return nil
 	}
 
-	found.Management = found.Management.Snapshot(run.selection.AllNamespaces)
-	err := found.ForEach(run.cmd, &run.selection, func(snapshot live.Reader, ref selection.Ref) error {
-		target, err := scheduled.ReadTarget(run.cmd.Context(), snapshot, ref)
+	err := found.ForEach(run.cmd, &run.selection, func(ref selection.Ref) error {
+		target, err := scheduled.ReadTarget(run.cmd.Context(), found.Management, ref)
 		if err == nil {
 			o.zones.Add(target.Ref.Describe(found.Namespace), target.PlanWith(nil))
 		}

@@ -145,7 +145,9 @@ func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
 	ref := selection.Ref{Kind: kinds.ScheduledMachine, Namespace: "default", Name: "batch-worker"}
 	var out strings.Builder
-	err := waitForGoals(t.Context(), cli.NewFactory(&pflag.FlagSet{}), &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
+	management, _, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader(false)
+	NewWithT(t).Expect(err).NotTo(HaveOccurred())
+	err = waitForGoals(t.Context(), management, &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
 	NewWithT(t).Expect(err).To(MatchError(HavePrefix("timed out after 0s waiting until ScheduledMachine default/batch-worker is Ready")))
 	NewWithT(t).Expect(out.String()).To(Equal("ScheduledMachine default/batch-worker has no Machine\n"))
 }

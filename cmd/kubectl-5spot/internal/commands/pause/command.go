@@ -91,25 +91,15 @@ func withPauseFlags(f cli.Factory, cmd *cobra.Command, act func(*pauseRun) error
 			return err
 		}
 		run.allNamespaces = s.AllNamespaces
-		run.objects, err = readPausable(f, cmd, s)
+		err = run.readPausable(f, s)
 		if len(run.objects) == 0 {
 			return cmp.Or(err, errors.New("no schedule is selected, so nothing was changed: list the schedules with `kubectl 5spot status -A -o wide`"))
 		}
-		return errors.Join(err, connectAndAct(f, run, act))
+		cli.WarnIfManagerIsDown(cmd, run.management)
+		if run.dryRun == cli.DryRunServer {
+			run.management = run.management.DryRun()
+		}
+		return errors.Join(err, act(run))
 	}
 	return cmd
-}
-
-// connectAndAct gives a run its clients, and calls act.
-func connectAndAct(f cli.Factory, run *pauseRun, act func(*pauseRun) error) (err error) {
-	run.management, run.namespace, err = f.ManagementReader()
-	if err != nil {
-		return err
-	}
-	run.client, err = f.ManagementClient(run.dryRun)
-	if err != nil {
-		return err
-	}
-	f.WarnIfManagerIsDown(run.cmd)
-	return act(run)
 }

@@ -32,7 +32,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
@@ -48,7 +47,6 @@ type pauseRun struct {
 
 	management live.Reader
 	namespace  string
-	client     client.Client
 }
 
 // pauseChange is the decision about one object.
@@ -124,7 +122,7 @@ func (r *pauseRun) unpause(ctx context.Context) error {
 	}
 
 	ending := slices.DeleteFunc(slices.Clone(paused), func(p pausable) bool { return pause.Of(p.object) == nil })
-	effects, err := predictUnpause(ctx, listing.NewClient(r.client, r.allNamespaces), ending, time.Now())
+	effects, err := predictUnpause(ctx, r.management.Client(), ending, time.Now())
 	switch {
 	case apierrors.IsForbidden(err): // A user who may pause must be able to unpause.
 		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: the effect on the Machines cannot be shown: "+printable.Text(err.Error()))
@@ -180,12 +178,12 @@ func (r *pauseRun) change(ctx context.Context, p pausable, decide func(client.Ob
 			return nil
 		}
 		patch := client.MergeFromWithOptions(current, client.MergeFromWithOptimisticLock{})
-		err := r.client.Patch(ctx, change.updated, patch, client.FieldOwner(pause.FieldManager))
+		err := r.management.Client().Patch(ctx, change.updated, patch, client.FieldOwner(pause.FieldManager))
 		if !apierrors.IsConflict(err) {
 			return err
 		}
 		var readErr error
-		current, readErr = r.management.Get(ctx, p.ref.Kind, p.ref.Key())
+		current, readErr = r.management.Refresh().Get(ctx, p.ref.Kind, p.ref.Key())
 		return cmp.Or(readErr, err)
 	})
 	return change, err

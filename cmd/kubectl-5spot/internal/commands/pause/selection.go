@@ -22,7 +22,6 @@ import (
 	"errors"
 	"fmt"
 
-	"github.com/spf13/cobra"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -41,34 +40,37 @@ type pausable struct {
 	ref    selection.Ref
 }
 
-// readPausable reads the selected objects. After an error, the result holds those that could be read.
-func readPausable(f cli.Factory, cmd *cobra.Command, s selection.Selection) ([]pausable, error) {
+// readPausable reads the selected objects. After an error, r.objects holds those that could be read.
+func (r *pauseRun) readPausable(f cli.Factory, s selection.Selection) error {
 	s.Pauses = true
 	if s.Selector != nil && len(s.Kinds) == 0 {
 		s.Kinds = []schema.GroupVersionKind{kinds.ScheduledMachine, kinds.ScheduledPool, kinds.MachineDeployment}
 		s.KeepsPools = true
 	}
 
-	c := pausableCollector{seen: sets.New[selection.Ref]()}
-	err := selection.ForEach(f, cmd, &s, func(management live.Reader, ref selection.Ref) error {
-		if c.snapshot == nil {
-			c.snapshot = new(management.Snapshot(s.AllNamespaces))
-		}
-		return c.add(cmd.Context(), ref)
-	})
-	return c.found, err
+	selected, err := selection.Resolve(f, r.cmd, &s)
+	if err != nil {
+		return err
+	}
+
+	c := pausableCollector{management: selected.Management, seen: sets.New[selection.Ref]()}
+	err = selected.ForEach(r.cmd, &s, func(ref selection.Ref) error { return c.add(r.cmd.Context(), ref) })
+	r.management = selected.Management
+	r.namespace = selected.Namespace
+	r.objects = c.found
+	return err
 }
 
 type pausableCollector struct {
-	snapshot *live.Reader
-	seen     sets.Set[selection.Ref]
-	found    []pausable
+	management live.Reader
+	seen       sets.Set[selection.Ref]
+	found      []pausable
 }
 
 // add reads an object, and adds it if it can be paused. If ref has no kind, it reads a ScheduledMachine.
 func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 	ref.Kind = cmp.Or(ref.Kind, kinds.ScheduledMachine)
-	o, err := c.snapshot.Get(ctx, ref.Kind, ref.Key())
+	o, err := c.management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil || c.seen.Has(ref) {
 		return err
 	}
@@ -78,7 +80,7 @@ func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 	case kinds.SharedSchedule:
 		return c.addUsers(ctx, ref)
 	case kinds.MachineDeployment, kinds.MachinePool:
-		schedules, err := c.snapshot.SchedulesOf(ctx, pool.Of(o))
+		schedules, err := c.management.SchedulesOf(ctx, pool.Of(o))
 		if err != nil || !selection.HasOwnPause(pool.Of(o), schedules) {
 			return err
 		}
@@ -90,7 +92,7 @@ func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 
 // addUsers adds the objects that follow a SharedSchedule, whose own pause would not affect them.
 func (c *pausableCollector) addUsers(ctx context.Context, shared selection.Ref) error {
-	members, _, incomplete := scheduled.FindUsers(ctx, *c.snapshot, shared.Key())
+	members, _, incomplete := scheduled.FindUsers(ctx, c.management, shared.Key())
 	var errs []error
 	if incomplete != nil {
 		errs = append(errs, fmt.Errorf("some users of SharedSchedule %s may be left out: %w", shared.Name, incomplete))

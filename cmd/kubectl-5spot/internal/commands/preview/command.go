@@ -182,15 +182,17 @@ func useColor(w io.Writer) bool {
 func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selection.Selection) error {
 	run.shared = schedule.Shared{}
 	s.ReadOnly = true
-	return selection.ForEach(f, cmd, s, func(management live.Reader, ref selection.Ref) error {
-		if len(run.results) > 0 { // Further objects share their reads.
-			management = run.management.Snapshot(false)
-		}
-		object, err := management.Get(cmd.Context(), cmp.Or(ref.Kind, kinds.ScheduledMachine), ref.Key())
+	found, err := selection.Resolve(f, cmd, s)
+	if err != nil {
+		return err
+	}
+
+	run.management = found.Management
+	return found.ForEach(cmd, s, func(ref selection.Ref) error {
+		object, err := run.management.Get(cmd.Context(), cmp.Or(ref.Kind, kinds.ScheduledMachine), ref.Key())
 		if err != nil {
 			return err
 		}
-		run.management = management
 		run.clusterErr = nil
 		return run.add(cmd.Context(), object)
 	})
@@ -198,7 +200,7 @@ func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selectio
 
 func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []string, s selection.Selection) error {
 	var namespace string
-	run.management, namespace, run.clusterErr = f.ManagementReader()
+	run.management, namespace, run.clusterErr = f.ManagementReader(s.AllNamespaces)
 	run.management = run.management.WithWarnings(cmd.ErrOrStderr())
 	m, err := manifest.Read(cmd, files, cmp.Or(*f.Namespace, namespace, metav1.NamespaceDefault))
 	if err != nil {
@@ -210,8 +212,8 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 	var invalidBookings error
 	run.bookings, invalidBookings = m.DecodeBookings()
 	run.management = run.management.WithBookings(run.bookings)
-	if s.AllNamespaces || run.onlyUnscheduled {
-		run.management = run.management.Snapshot(s.AllNamespaces)
+	if run.clusterErr == nil {
+		run.clusterErr = run.management.Load(cmd.Context())
 	}
 	if run.onlyUnscheduled {
 		found, err := m.Find(s, *f.Namespace != "")
@@ -236,10 +238,6 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 	}
 
 	found, err := m.Find(s, *f.Namespace != "")
-	if len(found) > 1 || len(run.unapplied) > 1 {
-		run.management = run.management.Snapshot(false)
-	}
-
 	errs := []error{invalidBookings, err}
 	for _, document := range found {
 		object, err := m.Decode(document)

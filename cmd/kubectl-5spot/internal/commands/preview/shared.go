@@ -108,12 +108,11 @@ func describeResized(changes []forecast.PoolChange) string {
 // effectsOfShared returns what applying the files does now to each pool and ScheduledMachine that uses a SharedSchedule.
 // After an error, the result may be incomplete.
 func (r *previewRun) effectsOfShared(ctx context.Context, shared client.ObjectKey) ([]forecast.PoolChange, error) {
-	management := r.management.Snapshot(true)
-	users, incomplete := findAllUsers(ctx, management, shared)
+	users, incomplete := findAllUsers(ctx, r.management, shared)
 	var all []forecast.PoolChange
 	seen := sets.New[[3]string]() // A pool can have several ScheduledPools.
 	for _, user := range users {
-		changes, err := r.effectsOn(ctx, management, user)
+		changes, err := r.effectsOn(ctx, user)
 		if cli.IsUnreachable(err) {
 			return all, err
 		}
@@ -149,20 +148,20 @@ func findAllUsers(ctx context.Context, management live.Reader, shared client.Obj
 }
 
 // effectsOn returns the changes of a ScheduledMachine, or of the pools of a ScheduledPool.
-func (r *previewRun) effectsOn(ctx context.Context, management live.Reader, user selection.Ref) ([]forecast.PoolChange, error) {
+func (r *previewRun) effectsOn(ctx context.Context, user selection.Ref) ([]forecast.PoolChange, error) {
 	if user.Kind == kinds.ScheduledPool {
-		sp, err := management.Get(ctx, user.Kind, user.Key())
+		sp, err := r.management.Get(ctx, user.Kind, user.Key())
 		if err != nil {
 			return nil, err
 		}
-		return management.PoolChanges(ctx, sp.(*v1alpha1.ScheduledPool), live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, r.started)
+		return r.management.PoolChanges(ctx, sp.(*v1alpha1.ScheduledPool), live.Pending{ScheduledPools: r.unapplied, Shared: r.shared}, r.started)
 	}
 
-	objects, err := management.Inputs(ctx, user.Key())
+	objects, err := r.management.Inputs(ctx, user.Key())
 	if err != nil || objects.ScheduledMachine == nil {
 		return nil, err
 	}
-	if err := management.Shared(ctx, objects.ScheduledMachine, r.shared); err != nil {
+	if err := r.management.Shared(ctx, objects.ScheduledMachine, r.shared); err != nil {
 		return nil, err
 	}
 

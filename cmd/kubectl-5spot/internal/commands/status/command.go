@@ -82,7 +82,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if len(s.Kinds) > 0 {
 			return fmt.Errorf("status cannot select by type: remove %q, or specify TYPE/NAME without -l and -A", args[0])
 		}
-		management, namespace, err := f.ManagementReader()
+		management, namespace, err := f.Connect(cmd, s.AllNamespaces)
 		if err != nil {
 			return err
 		}
@@ -90,7 +90,6 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if s.Cluster != "" {
 			scope = " in Cluster " + s.Cluster + scope
 		}
-		management = management.Snapshot(s.AllNamespaces)
 		options := overview.Options{Namespace: namespace, Cluster: s.Cluster, Selector: s.Selector, Now: time.Now().Truncate(time.Second)}
 		s.Refs, err = withClusterRows(cmd.Context(), s, management, options, cmd.ErrOrStderr())
 		if err != nil {

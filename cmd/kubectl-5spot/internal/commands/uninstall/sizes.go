@@ -24,6 +24,7 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -61,7 +62,7 @@ type poolPlan struct {
 
 // planPools returns the plans for all pools that have a schedule or its stored state.
 func planPools(ctx context.Context, c client.Client, f *fleet) (plans []poolPlan, err error) {
-	evaluator := &schedules.Evaluator{Reader: pool.Indexed(listing.NewClient(c, true)), Now: time.Now()}
+	evaluator := &schedules.Evaluator{Reader: pool.Indexed(listing.NewClient(c, metav1.NamespaceAll)), Now: time.Now()}
 	for _, p := range f.pools {
 		var sources []sizing.Source
 		if len(f.scheduledPools) > 0 {

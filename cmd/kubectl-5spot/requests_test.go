@@ -1,0 +1,128 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package main
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
+)
+
+// largeFleet returns n hosts of the Cluster lab that follow the SharedSchedule nights, each with a Booking, and n Clusters
+// with a ScheduledPool. Each of these Clusters has its own namespace, and follows nights too.
+func largeFleet(n int) *fleetfixture.Fleet {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	nights := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "nights"}, Spec: fleetfixture.Weekdays("20:00", "06:00")}
+	hours := v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Namespace: nights.Namespace, Name: nights.Name}}
+	f.Objects = append(f.Objects, nights)
+	f.Cluster("lab")
+
+	for i := range n {
+		host := f.Machine("lab", fmt.Sprint("pc-", i), hours, false)
+		host.Labels = map[string]string{"fleet": "lent"}
+		f.Book("lab", host.Name, 72*time.Hour, time.Hour).Spec.ScheduledMachine = host.Name
+
+		first, name := len(f.Objects), fmt.Sprint("dev-", i)
+		f.Schedule(f.Deployment(f.Cluster(name).Name, name, 0), name, hours, 2)
+		for _, o := range f.Objects[first:] {
+			o.SetNamespace(name)
+		}
+	}
+	return f
+}
+
+func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
+	// A real API server needs two requests for discovery. The fake one needs more, so they are not counted.
+	const n, maxOthers = 40, 25 - 2
+	isDiscovery := regexp.MustCompile(`^GET /apis?(/[^/]+){0,2}$`).MatchString
+	isWrite := func(request string) bool {
+		return !strings.HasPrefix(request, "GET ") && !strings.HasSuffix(request, "/selfsubjectreviews")
+	}
+
+	server := plugintest.LogInToFleet(t, largeFleet(n))
+	for _, row := range []struct {
+		line   string
+		writes int
+	}{
+		{"status -A", 0},
+		{"nodes -A", 0},
+		{"explain lab", 0},
+		{"explain pc-0 pc-1 pc-2", 0},
+		{"explain cluster -A", 0},
+		{"explain sharedschedule/nights", 0},
+		{"preview lab", 0},
+		{"preview sm,sp -A", 0},
+		{"stop -l fleet=lent", n},
+		{"start cluster/lab --until 23:00", n},
+		{"resume -l fleet=lent", n},
+		{"stop sp --all -A --for 1h", n},
+		{"resume sp --all -A", n},
+		{"stop sharedschedule/nights --for 1h", 1},
+		{"pause --all -A", 2 * n},
+		{"unpause sharedschedule/nights", 2 * n},
+		{"book --all -A --for 1h --name incident", n + 1},
+		{"book --all -A --for 2h --name incident", n + 1},
+	} {
+		g := NewWithT(t)
+		earlier := len(server.Requests())
+		_, _, err := plugin.ExecuteLine(t, row.line)
+		g.Expect(err).NotTo(HaveOccurred(), row.line)
+
+		requests := server.Requests()[earlier:]
+		g.Expect(slices.DeleteFunc(slices.Clone(requests), func(r string) bool { return r != "GET /api" })).To(HaveLen(1), "%s has one client", row.line)
+
+		requests = slices.DeleteFunc(requests, isDiscovery)
+		others := slices.DeleteFunc(slices.Clone(requests), isWrite)
+		t.Logf("%s: %d other requests", row.line, len(others))
+		g.Expect(len(requests)-len(others)).To(Equal(row.writes), row.line)
+		g.Expect(len(others)).To(BeNumerically("<=", maxOthers), "%s: %q", row.line, others)
+	}
+}
+
+func TestCommandsListTheKindsConcurrently(t *testing.T) {
+	for _, line := range []string{"explain desk", "preview desk", "stop desk --for 1h", "pause desk", "book dev --for 1h"} {
+		f, _ := plugintest.SleepingCluster()
+		var waiting atomic.Int32
+		released := make(chan struct{})
+		plugintest.LogInToFleet(t, f).BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
+			if waiting.Add(1) == 8 {
+				close(released)
+			}
+			select {
+			case <-released:
+			case <-r.Context().Done():
+			}
+			return true
+		}
+
+		_, _, err := plugin.ExecuteLine(t, line)
+		NewWithT(t).Expect(err).NotTo(HaveOccurred(), line)
+	}
+}
