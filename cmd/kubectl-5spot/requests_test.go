@@ -126,3 +126,11 @@ func TestCommandsListTheKindsConcurrently(t *testing.T) {
 		NewWithT(t).Expect(err).NotTo(HaveOccurred(), line)
 	}
 }
+
+func TestCommandsGiveUpAfterABatchOfUnansweredWrites(t *testing.T) {
+	for _, line := range []string{"stop -l fleet=lent --for 1h", "pause -l fleet=lent"} {
+		plugintest.LogInToFleet(t, largeFleet(40)).BeforeWrite = func(http.ResponseWriter, *http.Request) bool { panic(http.ErrAbortHandler) }
+		_, _, err := plugin.ExecuteLine(t, line)
+		NewWithT(t).Expect(err).To(MatchError(MatchRegexp(`^(.*pc-\d+: .*\n){16}the remaining 24 of 40 objects were not attempted.*$`)), line)
+	}
+}

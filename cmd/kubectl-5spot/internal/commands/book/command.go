@@ -100,6 +100,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
+		run.progress = f.Progress(cmd)
 		run.Resolved, err = selection.Resolve(f, cmd, &run.clusters)
 		if err != nil {
 			return err

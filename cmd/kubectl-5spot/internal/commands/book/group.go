@@ -46,12 +46,6 @@ import (
 // groupLabel marks the Bookings that book has created with -l, --all or --running-machines. Its value is that of --name.
 const groupLabel = "5spot.finos.org/booking-group"
 
-// maxUnanswered is the number of Clusters in a row without a response after which book gives up. Each of them has
-// taken a whole request timeout.
-const maxUnanswered = 3
-
-var errNotAttempted = errors.New("not attempted, because the management cluster is unreachable")
-
 // bookGroup books each selected Cluster. The error names each Cluster that it could not book.
 func (r *bookRun) bookGroup(ctx context.Context) error {
 	namespace, scope := r.clusters.Scope(r.Namespace)
@@ -69,26 +63,35 @@ func (r *bookRun) bookGroup(ctx context.Context) error {
 		return err
 	}
 
-	var errs []error
-	unanswered := 0
+	failures := groupFailures{}
+	requests, err := r.prepareGroup(ctx, failures)
+	if err != nil {
+		return err
+	}
+
 	mayHaveStored := false
-	for _, cluster := range clusters {
-		err := errNotAttempted
-		if unanswered < maxUnanswered {
-			err = r.bookCluster(ctx, cluster.Key())
-			unanswered++
-			if !cli.IsUnreachable(err) {
-				unanswered = 0
-			}
-		}
-		mayHaveStored = mayHaveStored || len(r.booked) > 0 || cli.IsTemporary(err)
-		if err != nil {
-			errs = append(errs, fmt.Errorf("  %s: %w", cluster.Describe(namespace), err))
+	store := func(request *bookingRequest) error { return r.store(ctx, request) }
+	for request, err := range cli.WriteAll(r.progress, requests, store) {
+		mayHaveStored = mayHaveStored || err == nil || cli.IsTemporary(err)
+		switch {
+		case err == nil:
+			r.report(ctx, request)
+		case errors.Is(err, cli.ErrNotAttempted):
+			failures.add(request.requested, r.runningMachines, cli.ErrNotAttempted)
+		default:
+			failures.add(request.requested, r.runningMachines, err)
 		}
 	}
 
 	if mayHaveStored && r.dryRun == cli.DryRunNone {
 		r.printUndo()
+	}
+
+	var errs []error
+	for _, cluster := range clusters {
+		if err := failures[cluster.Key()]; err != nil {
+			errs = append(errs, fmt.Errorf("  %s: %w", cluster.Describe(namespace), err))
+		}
 	}
 	if len(errs) == 0 {
 		return nil
@@ -128,28 +131,43 @@ func (r *bookRun) checkTypedTimes(ctx context.Context) error {
 	return nil
 }
 
-// bookCluster books the pools of a Cluster and, with --running-machines, its running ScheduledMachines and peaks.
-func (r *bookRun) bookCluster(ctx context.Context, cluster client.ObjectKey) error {
-	if !r.runningMachines {
-		return r.book(ctx, r.newBooking(cluster))
-	}
+// groupFailures holds the errors of each Cluster.
+type groupFailures map[client.ObjectKey]error
 
-	requests, warnings, err := r.requestsFor(ctx, cluster)
-	for _, warning := range warnings {
-		fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
+// add adds the error of a Booking. withName is true if its Cluster can have several.
+func (f groupFailures) add(b *v1alpha1.Booking, withName bool, err error) {
+	if withName {
+		err = fmt.Errorf("booking/%s: %w", b.Name, err)
 	}
+	cluster := client.ObjectKey{Namespace: b.Namespace, Name: b.Spec.ClusterName}
+	f[cluster] = errors.Join(f[cluster], err)
+}
 
-	errs := []error{err}
-	for _, b := range requests {
-		err := r.book(ctx, b)
-		if err != nil {
-			errs = append(errs, fmt.Errorf("booking/%s: %w", b.Name, err))
+// prepareGroup returns the requests for the pools of all Clusters and, with --running-machines, for their running
+// ScheduledMachines and peaks. It fails only if the cluster is unreachable, and adds all other errors to failures.
+func (r *bookRun) prepareGroup(ctx context.Context, failures groupFailures) ([]*bookingRequest, error) {
+	var prepared []*bookingRequest
+	for _, cluster := range r.Refs {
+		requests, warnings, err := r.requestsFor(ctx, cluster.Key())
+		for _, warning := range warnings {
+			fmt.Fprintln(r.cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
 		}
-		if cli.IsUnreachable(err) {
-			break
+		failures[cluster.Key()] = err
+
+		for _, b := range requests {
+			request, err := r.prepare(ctx, b)
+			if err != nil {
+				failures.add(b, r.runningMachines, err)
+				continue
+			}
+			prepared = append(prepared, request)
+		}
+
+		if cli.IsUnreachable(failures[cluster.Key()]) {
+			return nil, fmt.Errorf("nothing was booked: %w", failures[cluster.Key()])
 		}
 	}
-	return errors.Join(errs...)
+	return prepared, nil
 }
 
 // requestsFor returns the Bookings of a Cluster without their times. After an error, some may be missing.

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -85,7 +86,7 @@ func TestBookSelectsClustersAndPrintsTheCommandThatCancels(t *testing.T) {
 				g.Expect(out, err).To(HaveSuffix("\n  kubectl delete bookings " + want.scope + " -l 5spot.finos.org/booking-group=x\n"))
 				g.Expect(out).To(And(ContainSubstring("booked for "+length), ContainSubstring("MachineDeployment workers: ")))
 				g.Expect(out).NotTo(Or(ContainSubstring("batch"), ContainSubstring("desk")), "peaks and ScheduledMachines are booked only by name")
-				g.Expect(bookingKeys(server)).To(Equal(want.bookings))
+				g.Expect(bookingKeys(server)).To(ConsistOf(want.bookings))
 			}
 			g.Expect(server.Find("bookings", "", "")).To(HaveEach(HaveField("Labels", HaveKeyWithValue(groupLabel, "x"))))
 		})
@@ -119,7 +120,7 @@ func TestBookAddsTheRunningScheduledMachinesToTheGroup(t *testing.T) {
 
 			out, _, err := plugin.ExecuteLine(t, "book --running-machines --name x --for 1h "+selection)
 			g.Expect(out, err).To(HaveSuffix(" -l " + groupLabel + "=x\n"))
-			g.Expect(bookingKeys(server)).To(Equal(want))
+			g.Expect(bookingKeys(server)).To(ConsistOf(want))
 			g.Expect(server.Find("bookings", "", "")).To(HaveEach(HaveField("Labels", HaveKeyWithValue(groupLabel, "x"))))
 
 			beingReplaced := running.DeepCopy()
@@ -320,13 +321,13 @@ func TestBookContinuesAfterAClusterFailsAndThenReportsIt(t *testing.T) {
 	g.Expect(err).To(MatchError(MatchRegexp(`^could not book 2 of 3 Clusters:\n` +
 		`  Cluster default/dev: --name: Booking x-dev was created by another command.*\n  Cluster team/dev: .*may not book$`)))
 	g.Expect(out).To(And(HavePrefix("default: booking/x-production: "), ContainSubstring("kubectl delete bookings -A")))
-	g.Expect(bookingKeys(server)).To(Equal([]string{"default/x-dev", "default/x-production"}))
+	g.Expect(bookingKeys(server)).To(ConsistOf([]string{"default/x-dev", "default/x-production"}))
 }
 
 func TestBookNamesEachClusterIfTheServerStopsAnswering(t *testing.T) {
 	g := NewWithT(t)
 	f := &fleetfixture.Fleet{}
-	for i := range maxUnanswered + 1 {
+	for i := range cli.BatchSize + 1 {
 		f.Cluster(fmt.Sprint("dev-", i))
 	}
 	plugintest.LogInToFleet(t, f).BeforeWrite = func(_ http.ResponseWriter, r *http.Request) bool {
@@ -334,7 +335,7 @@ func TestBookNamesEachClusterIfTheServerStopsAnswering(t *testing.T) {
 		return false
 	}
 	out, _, err := plugin.ExecuteLine(t, "book --all --for 1h --request-timeout=1s")
-	g.Expect(err).To(MatchError(MatchRegexp(`^could not book 4 of 4 Clusters:\n(  Cluster dev-\d: .*the outcome is unknown.*\n){3}  Cluster dev-3: not attempted`)))
+	g.Expect(err).To(MatchError(MatchRegexp(`^could not book 17 of 17 Clusters:\n(  Cluster dev-\d+: .*the outcome is unknown.*\n){16}  Cluster dev-16: not attempted`)))
 	g.Expect(out).To(And(ContainSubstring("kubectl delete bookings"), Not(ContainSubstring("is booked"))))
 }
 

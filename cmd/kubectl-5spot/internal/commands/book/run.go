@@ -46,6 +46,7 @@ type bookRun struct {
 	*bookOptions
 	cmd      *cobra.Command
 	messages io.Writer
+	progress cli.Progress
 	clusters selection.Selection
 	// spec holds the fields that all Bookings of the run share.
 	spec v1alpha1.BookingSpec
@@ -67,6 +68,8 @@ type bookingRequest struct {
 	requested *v1alpha1.Booking
 	// expected is the Booking that results from the request, unless another command writes first.
 	expected *v1alpha1.Booking
+	// stored is the result of [bookRun.store].
+	stored *v1alpha1.Booking
 	// before holds the targets without the Booking, and plan has the time zone of the request.
 	before targets.Result
 	plan   *schedule.Plan
@@ -93,25 +96,25 @@ func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
 		return err
 	}
 
-	b := request.expected
-	switch r.dryRun {
-	case cli.DryRunServer:
-		b, err = r.Management.DryRun().Book(ctx, request.requested)
-	case cli.DryRunNone:
-		b, err = r.Management.Book(ctx, request.requested)
-	}
-
-	if err != nil {
+	if err := r.store(ctx, request); err != nil {
 		return err
 	}
 
-	r.booked = append(r.booked, b)
-	if !request.before.IsUnscheduled(b) {
-		r.awaited = append(r.awaited, b)
-	}
-
-	r.report(ctx, request, b)
+	r.report(ctx, request)
 	return nil
+}
+
+// store writes the Booking of a request.
+func (r *bookRun) store(ctx context.Context, request *bookingRequest) (err error) {
+	switch r.dryRun {
+	case cli.DryRunClient:
+		request.stored = request.expected
+	case cli.DryRunServer:
+		request.stored, err = r.Management.DryRun().Book(ctx, request.requested)
+	default:
+		request.stored, err = r.Management.Book(ctx, request.requested)
+	}
+	return err
 }
 
 // newBooking returns the Booking of a Cluster without its times.
@@ -132,24 +135,24 @@ func (r *bookRun) newBooking(cluster client.ObjectKey) *v1alpha1.Booking {
 }
 
 // prepare adds the times to a requested Booking, and checks the result.
-func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (bookingRequest, error) {
+func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (*bookingRequest, error) {
 	existing, err := r.readExisting(ctx, requested)
 	if err != nil {
-		return bookingRequest{}, err
+		return nil, err
 	}
 
 	// The times depend on the time zone of the booked schedule, which can be that of the existing Booking.
 	expected, err := applyRequest(existing, requested, r.now)
 	if err != nil {
-		return bookingRequest{}, err
+		return nil, err
 	}
 
 	before, unreadable := r.Management.TargetsWithout(ctx, expected, r.now)
 	if unreadable != nil && !apierrors.IsForbidden(unreadable) {
-		return bookingRequest{}, unreadable
+		return nil, unreadable
 	}
 	if before.Mismatch != nil && !before.IsUnscheduled(expected) {
-		return bookingRequest{}, r.explainMismatch(ctx, expected, before)
+		return nil, r.explainMismatch(ctx, expected, before)
 	}
 
 	zones := &scheduled.Zones{}
@@ -166,21 +169,21 @@ func (r *bookRun) prepare(ctx context.Context, requested *v1alpha1.Booking) (boo
 
 	from, until, err := period.resolve(zones, r.now)
 	if err != nil {
-		return bookingRequest{}, err
+		return nil, err
 	}
 
 	requested.Spec.From = metav1.NewTime(from)
 	requested.Spec.Until = metav1.NewTime(until)
 	expected, err = applyRequest(existing, requested, r.now)
 	if err != nil {
-		return bookingRequest{}, err
+		return nil, err
 	}
 
 	start := expected.Spec.From.Time
 	if r.wait && start.After(r.now.Add(r.timeout)) {
-		return bookingRequest{}, fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(start))
+		return nil, fmt.Errorf("--wait would time out before the Booking starts %s: omit --wait, or increase --timeout", plan.When(start))
 	}
-	return bookingRequest{requested: requested, expected: expected, before: before, plan: plan}, nil
+	return &bookingRequest{requested: requested, expected: expected, before: before, plan: plan}, nil
 }
 
 // explainMismatch returns the error for a Booking that matches nothing, for example because it names a ScheduledMachine
@@ -222,8 +225,14 @@ func applyRequest(existing, requested *v1alpha1.Booking, now time.Time) (*v1alph
 	return bookings.Repeat(existing, requested.Spec, now)
 }
 
-// report prints the period and the effects of a stored Booking.
-func (r *bookRun) report(ctx context.Context, request bookingRequest, b *v1alpha1.Booking) {
+// report collects a stored Booking, and prints its period and its effects.
+func (r *bookRun) report(ctx context.Context, request *bookingRequest) {
+	b := request.stored
+	r.booked = append(r.booked, b)
+	if !request.before.IsUnscheduled(b) {
+		r.awaited = append(r.awaited, b)
+	}
+
 	after, unreadable := r.Management.TargetsWith(ctx, b, r.now)
 	r.warn(b, describeCoveringNotices(after, bookings.StartAfter(b, r.now))...)
 	fmt.Fprintln(r.messages, r.prefix(b)+describeBookedPeriod(b, request.plan, r.now)+cli.DryRunSuffixes[r.dryRun])

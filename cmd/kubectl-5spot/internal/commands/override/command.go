@@ -133,6 +133,7 @@ func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *
 		}
 		run.now = f.Clock.Now().Truncate(time.Second) // ScheduleOverrides store whole seconds.
 		run.messages = run.output.Messages(cmd)
+		run.progress = f.Progress(cmd)
 		run.selection.Starts = cmd.Name() == "start"
 		found, err := selection.Resolve(f, cmd, &run.selection)
 		if err == nil {
@@ -141,9 +142,8 @@ func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *
 			err = o.checkUntil(run, found)
 		}
 		if err == nil {
-			err = found.ForEach(cmd, &run.selection, run.apply)
+			err = run.applyAll(found)
 		}
-		run.report()
 		if len(run.pending.Overrides) > 0 {
 			cli.WarnIfManagerIsDown(cmd, run.management)
 		}

@@ -17,6 +17,7 @@ limitations under the License.
 package override
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -45,6 +46,7 @@ type overrideRun struct {
 	selection selection.Selection
 	output    *cli.OutputFlag
 	messages  io.Writer
+	progress  cli.Progress
 	dryRun    string
 	// now is the present for all objects. Otherwise, --until 09:14 would mean tomorrow for those whose turn comes later.
 	now time.Time
@@ -56,27 +58,68 @@ type overrideRun struct {
 	// pending holds the overrides that the command has changed since management has read them.
 	management live.Reader
 	pending    live.Pending
-	// unreported holds the changes whose result has not been printed yet.
-	unreported []appliedChange
+	// planned holds the changes that have not been written yet, and unreported those whose result has not been printed.
+	planned, unreported []*objectChange
+	// writeErrs collects the errors of the writes.
+	writeErrs []error
 }
 
-type appliedChange struct {
+// objectChange is the change of one object.
+type objectChange struct {
 	target overrideTarget
 	change overrideChange
+	// written is the result of [overrideRun.write].
+	written *v1alpha1.ScheduleOverride
 }
 
-// apply changes the override of one object. The caller must call [overrideRun.report] after the last one.
-func (r *overrideRun) apply(ref selection.Ref) error {
-	applied, err := r.readAndDecide(ref)
+// applyAll changes the overrides of the selected objects, and prints the results.
+func (r *overrideRun) applyAll(found selection.Resolved) error {
+	err := found.ForEach(r.cmd, &r.selection, r.plan)
+	r.writePlanned()
+	r.report()
+	return errors.Join(err, errors.Join(slices.Compact(r.writeErrs)...))
+}
+
+// plan reads one object, and chooses its change. The overrides of a SharedSchedule and of its users affect the
+// decisions about each other, so it first writes the earlier changes of the other side.
+func (r *overrideRun) plan(ref selection.Ref) error {
+	isShared := func(ref selection.Ref) bool { return ref.Kind == kinds.SharedSchedule }
+	if len(r.planned) > 0 && isShared(r.planned[0].target.Ref) != isShared(ref) {
+		r.writePlanned()
+	}
+
+	ctx := r.cmd.Context()
+	target, err := findTarget(ctx, r.management.After(r.pending), ref)
 	if err != nil {
 		return err
 	}
 
-	override, err := r.writeOrDecideAgain(&applied)
+	target.bySelector = !r.selection.Names(ref)
+	target.isBeingStopped = r.cmd.Name() == "stop"
+	target.readPools(ctx, r.management, r.pending, r.now)
+	target.readBookings(ctx, r.management, r.now)
+	change, err := r.decide(target, r.now)
 	if err != nil {
-		return fmt.Errorf("%s: %w", r.label(applied.target.Ref), err)
+		return fmt.Errorf("%s: %w", r.label(target.Ref), err)
 	}
 
+	r.planned = append(r.planned, &objectChange{target: target, change: change})
+	return nil
+}
+
+func (r *overrideRun) writePlanned() {
+	for applied, err := range cli.WriteAll(r.progress, r.planned, r.writeOrDecideAgain) {
+		if err == nil {
+			err = r.record(applied)
+		}
+		r.writeErrs = append(r.writeErrs, err)
+	}
+	r.planned = nil
+}
+
+// record notes the result of a write.
+func (r *overrideRun) record(applied *objectChange) error {
+	override := applied.written
 	key := inputs.OverrideKey(applied.target.Object)
 	r.pending.Overrides[key] = override
 	if applied.change.override == nil {
@@ -98,25 +141,6 @@ func (r *overrideRun) apply(ref selection.Ref) error {
 		return (&printers.NamePrinter{}).PrintObj(override, r.cmd.OutOrStdout())
 	}
 	return nil
-}
-
-// readAndDecide reads one object, and chooses its change.
-func (r *overrideRun) readAndDecide(ref selection.Ref) (appliedChange, error) {
-	ctx := r.cmd.Context()
-	target, err := findTarget(ctx, r.management.After(r.pending), ref)
-	if err != nil {
-		return appliedChange{}, err
-	}
-
-	target.bySelector = !r.selection.Names(ref)
-	target.isBeingStopped = r.cmd.Name() == "stop"
-	target.readPools(ctx, r.management, r.pending, r.now)
-	target.readBookings(ctx, r.management, r.now)
-	change, err := r.decide(target, r.now)
-	if err != nil {
-		return appliedChange{}, fmt.Errorf("%s: %w", r.label(target.Ref), err)
-	}
-	return appliedChange{target, change}, nil
 }
 
 // report prints the result of each unreported change, given all changes so far, and collects the goals.
@@ -151,10 +175,10 @@ func (r *overrideRun) label(ref selection.Ref) string {
 
 // writeOrDecideAgain is like [overrideRun.write]. If another user has written the override since it was read, the decision
 // and its warnings are outdated, so it reads that override and replaces them.
-func (r *overrideRun) writeOrDecideAgain(a *appliedChange) (override *v1alpha1.ScheduleOverride, err error) {
+func (r *overrideRun) writeOrDecideAgain(a *objectChange) error {
 	management, isRetry := r.management, false
 	isOutdated := func(err error) bool { return a.change.override != nil && status.IsStaleWrite(err) }
-	err = retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
+	err := retry.OnError(retry.DefaultBackoff, isOutdated, func() (err error) {
 		if isRetry {
 			management = management.Refresh()
 			if a.target.Override, err = management.OverrideOf(r.cmd.Context(), a.target.Object); err != nil {
@@ -166,10 +190,13 @@ func (r *overrideRun) writeOrDecideAgain(a *appliedChange) (override *v1alpha1.S
 		}
 
 		isRetry = true
-		override, err = r.write(management, a.target, a.change)
+		a.written, err = r.write(management, a.target, a.change)
 		return err
 	})
-	return override, err
+	if err != nil {
+		return fmt.Errorf("%s: %w", r.label(a.target.Ref), err)
+	}
+	return nil
 }
 
 // write carries out a change. It returns the target's override, which has a deletion timestamp if it was removed, or

@@ -90,6 +90,7 @@ func withPauseFlags(f cli.Factory, cmd *cobra.Command, act func(*pauseRun) error
 		if err := cli.CheckDryRun(run.dryRun); err != nil {
 			return err
 		}
+		run.progress = f.Progress(cmd)
 		run.allNamespaces = s.AllNamespaces
 		err = run.readPausable(f, s)
 		if len(run.objects) == 0 {

@@ -50,7 +50,7 @@ type unpauseEffect struct {
 
 // predictUnpause returns an effect for each ScheduledMachine and pool that changes when the given objects are unpaused, or
 // that still cannot follow its schedules. c must support the index of [pool.Indexed].
-func predictUnpause(ctx context.Context, c client.Reader, ending []pausable, now time.Time) ([]unpauseEffect, error) {
+func predictUnpause(ctx context.Context, c client.Reader, ending []*pausable, now time.Time) ([]unpauseEffect, error) {
 	evaluator := &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}
 	var effects []unpauseEffect
 	// ownPools precede matchedPools, so that the unpaused copy counts if a pool is in both.

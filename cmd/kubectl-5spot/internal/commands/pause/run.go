@@ -41,9 +41,10 @@ import (
 // pauseRun is one execution of pause or unpause.
 type pauseRun struct {
 	cmd           *cobra.Command
+	progress      cli.Progress
 	dryRun        string
 	allNamespaces bool
-	objects       []pausable
+	objects       []*pausable
 
 	management live.Reader
 	namespace  string
@@ -115,13 +116,13 @@ func (r *pauseRun) pause(ctx context.Context, reason string) error {
 }
 
 func (r *pauseRun) unpause(ctx context.Context) error {
-	paused := slices.DeleteFunc(slices.Clone(r.objects), func(p pausable) bool { return !annotations.HasPaused(p.object) })
+	paused := slices.DeleteFunc(slices.Clone(r.objects), func(p *pausable) bool { return !annotations.HasPaused(p.object) })
 	if len(paused) == 0 {
 		r.print("Nothing was changed, because none of the selected objects has a pause of its own.")
 		return nil
 	}
 
-	ending := slices.DeleteFunc(slices.Clone(paused), func(p pausable) bool { return pause.Of(p.object) == nil })
+	ending := slices.DeleteFunc(slices.Clone(paused), func(p *pausable) bool { return pause.Of(p.object) == nil })
 	effects, err := predictUnpause(ctx, r.management.Client(), ending, time.Now())
 	switch {
 	case apierrors.IsForbidden(err): // A user who may pause must be able to unpause.
@@ -147,30 +148,30 @@ func (r *pauseRun) printEffects(effects []unpauseEffect) {
 }
 
 // changeAll carries out a decision for each object. It continues after an error, unless the cluster is unreachable.
-func (r *pauseRun) changeAll(ctx context.Context, objects []pausable, decide func(client.Object) pauseChange) error {
-	var errs []error
-	for i, p := range objects {
-		label := r.prefix(p.ref.Namespace) + p.ref.Argument()
-		change, err := r.change(ctx, p, decide)
-		if err == nil {
-			r.report(ctx, label, p.object, change)
-			continue
-		}
+func (r *pauseRun) changeAll(ctx context.Context, objects []*pausable, decide func(client.Object) pauseChange) error {
+	write := func(p *pausable) (err error) {
+		p.change, err = r.change(ctx, p, decide)
 		if cli.IsTemporary(err) {
 			err = fmt.Errorf("the management cluster did not confirm the change, so repeat the command: %w", err)
 		}
-		errs = append(errs, fmt.Errorf("%s: %w", label, err))
-		remaining := len(objects) - i - 1
-		if remaining > 0 && cli.IsUnreachable(err) {
-			errs = append(errs, fmt.Errorf("skipped the remaining %d of %d objects", remaining, len(objects)))
-			break
+		if err != nil {
+			return fmt.Errorf("%s: %w", r.label(p), err)
 		}
+		return nil
 	}
-	return errors.Join(errs...)
+
+	var errs []error
+	for p, err := range cli.WriteAll(r.progress, objects, write) {
+		if err == nil {
+			r.report(ctx, p)
+		}
+		errs = append(errs, err)
+	}
+	return errors.Join(slices.Compact(errs)...)
 }
 
 // change carries out a decision for one object. It decides again if the object has changed since it was read.
-func (r *pauseRun) change(ctx context.Context, p pausable, decide func(client.Object) pauseChange) (change pauseChange, err error) {
+func (r *pauseRun) change(ctx context.Context, p *pausable, decide func(client.Object) pauseChange) (change pauseChange, err error) {
 	current := p.object
 	err = retry.OnConflict(retry.DefaultBackoff, func() error {
 		change = decide(current)
@@ -189,15 +190,18 @@ func (r *pauseRun) change(ctx context.Context, p pausable, decide func(client.Ob
 	return change, err
 }
 
-func (r *pauseRun) report(ctx context.Context, label string, o client.Object, change pauseChange) {
+func (r *pauseRun) report(ctx context.Context, p *pausable) {
+	label, change := r.label(p), p.change
 	if change.previous != nil {
-		change.summary += " " + change.previous.Describe(r.management.ZoneOf(ctx, o))
+		change.summary += " " + change.previous.Describe(r.management.ZoneOf(ctx, p.object))
 	}
 	r.print(label + ": " + change.summary + cli.DryRunSuffixes[r.dryRun])
 	if change.warning != "" {
 		fmt.Fprintf(r.cmd.ErrOrStderr(), "Warning: %s: %s\n", label, change.warning)
 	}
 }
+
+func (r *pauseRun) label(p *pausable) string { return r.prefix(p.ref.Namespace) + p.ref.Argument() }
 
 // prefix returns the start of a line about an object. It has the namespace unless that is the selected one.
 func (r *pauseRun) prefix(namespace string) string {

@@ -38,6 +38,8 @@ import (
 type pausable struct {
 	object client.Object
 	ref    selection.Ref
+	// change is the decision that the command has carried out.
+	change pauseChange
 }
 
 // readPausable reads the selected objects. After an error, r.objects holds those that could be read.
@@ -64,7 +66,7 @@ func (r *pauseRun) readPausable(f cli.Factory, s selection.Selection) error {
 type pausableCollector struct {
 	management live.Reader
 	seen       sets.Set[selection.Ref]
-	found      []pausable
+	found      []*pausable
 }
 
 // add reads an object, and adds it if it can be paused. If ref has no kind, it reads a ScheduledMachine.
@@ -86,7 +88,7 @@ func (c *pausableCollector) add(ctx context.Context, ref selection.Ref) error {
 		}
 	}
 
-	c.found = append(c.found, pausable{object: o, ref: ref})
+	c.found = append(c.found, &pausable{object: o, ref: ref})
 	return nil
 }
 
