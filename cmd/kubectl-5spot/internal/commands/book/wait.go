@@ -25,7 +25,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -44,32 +43,42 @@ import (
 // stoppedReasons mean that a user keeps the Machines off.
 var stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
 
-// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that. It polls, so
-// that users need no watch permission.
+// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that.
 func (r *bookRun) waitForBookings(ctx context.Context) error {
 	deadline := time.Now().Add(r.timeout)
-	limited, cancel := context.WithDeadline(ctx, deadline)
-	defer cancel()
-	var errs []error
+	var waits []*bookingWait
 	for _, b := range r.awaited {
-		w := &bookingWait{management: r.Management, key: client.ObjectKeyFromObject(b), deadline: deadline, progress: "the manager has not reported on the Booking"}
-		// Read with ctx, so that each Booking is checked at least once, even after the deadline.
-		err := wait.PollUntilContextCancel(limited, time.Second, true, func(context.Context) (bool, error) { return w.poll(ctx) })
-		switch {
-		case err == nil:
-			fmt.Fprintln(r.messages, r.subject(b)+printable.Text(w.progress))
-		case wait.Interrupted(err):
-			errs = append(errs, fmt.Errorf("%stimed out after %s waiting until Booking %s is Ready; it remains in effect. Last status: %s", r.prefix(b), r.timeout, b.Name, w.progress))
-		default:
-			errs = append(errs, fmt.Errorf("%s%w", r.prefix(b), err))
-		}
+		waits = append(waits, &bookingWait{key: client.ObjectKeyFromObject(b), deadline: deadline, progress: "the manager has not reported on the Booking"})
 	}
 
-	if len(errs) == 0 && len(r.awaited) > 0 {
-		// The Nodes are usable, so a status that stays behind does not fail the command.
-		_ = wait.PollUntilContextTimeout(limited, time.Second, diagnosis.Allowance, true, r.hasCurrentStatus)
+	errs := cli.WaitForEach(ctx, r.progress.Out, deadline, r.Management, waits, func(current live.Reader, w *bookingWait) (string, error) {
+		if done, err := w.poll(ctx, current); done || err != nil {
+			return "", err
+		}
+		return fmt.Sprintf("Booking %s: %s", w.key, w.progress), nil
+	})
+	for i, b := range r.awaited {
+		switch {
+		case errs[i] == nil:
+			fmt.Fprintln(r.messages, r.subject(b)+printable.Text(waits[i].progress))
+		case cli.IsTimeout(errs[i]):
+			errs[i] = fmt.Errorf("%stimed out after %s waiting until Booking %s is Ready; it remains in effect. Last status: %s", r.prefix(b), r.timeout, b.Name, waits[i].progress)
+		default:
+			errs[i] = fmt.Errorf("%s%w", r.prefix(b), errs[i])
+		}
 	}
-	return errors.Join(errs...)
+	if err := errors.Join(errs...); err != nil || len(r.awaited) == 0 {
+		return err
+	}
+
+	// The Nodes are usable, so a status that stays behind does not fail the command.
+	_ = cli.Wait(ctx, r.progress.Out, instants.Earliest(deadline, time.Now().Add(diagnosis.Allowance)), func() ([]string, error) {
+		if isCurrent, err := r.hasCurrentStatus(ctx); isCurrent || err != nil {
+			return nil, err
+		}
+		return []string{"the status of the booked schedules"}, nil
+	})
+	return nil
 }
 
 // hasCurrentStatus reports whether the status of the booked objects has caught up with their Bookings, which count the
@@ -93,17 +102,15 @@ func (r *bookRun) awaits(item overview.Item) bool {
 
 // bookingWait is the wait for one Booking.
 type bookingWait struct {
-	management live.Reader
-	key        client.ObjectKey
-	deadline   time.Time
+	key      client.ObjectKey
+	deadline time.Time
 	// progress is the last message.
 	progress string
 }
 
 // poll reports whether the wait is over. It returns an error if waiting cannot help.
-func (w *bookingWait) poll(ctx context.Context) (bool, error) {
-	w.management = w.management.Refresh()
-	o, err := w.management.Get(ctx, kinds.Booking, w.key)
+func (w *bookingWait) poll(ctx context.Context, management live.Reader) (bool, error) {
+	o, err := management.Get(ctx, kinds.Booking, w.key)
 	if cli.IsTemporary(err) {
 		w.progress = err.Error()
 		return false, nil
@@ -128,7 +135,7 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 		return true, nil
 	case ready.Reason == v1alpha1.BookingEndedReason || ready.Reason == v1alpha1.PoolScaledByOthersReason || isStalled:
 		return false, fmt.Errorf("the Nodes of Booking %s are not usable (%s): %s", b.Name, ready.Reason, ready.Message)
-	case isStopped && isNews && w.staysStopped(ctx, b):
+	case isStopped && isNews && w.staysStopped(ctx, management, b):
 		return false, fmt.Errorf("the Nodes of Booking %s cannot start before the timeout (%s): %s. "+
 			"The Booking remains in effect: ask an administrator to end the stop, or try again after it", b.Name, ready.Reason, strings.TrimSuffix(ready.Message, "."))
 	default:
@@ -137,8 +144,8 @@ func (w *bookingWait) poll(ctx context.Context) (bool, error) {
 }
 
 // staysStopped reports whether a target of a Booking is still stopped at the deadline, or at the end of the Booking.
-func (w *bookingWait) staysStopped(ctx context.Context, b *v1alpha1.Booking) bool {
-	found, err := w.management.TargetsWith(ctx, b, time.Now())
+func (w *bookingWait) staysStopped(ctx context.Context, management live.Reader, b *v1alpha1.Booking) bool {
+	found, err := management.TargetsWith(ctx, b, time.Now())
 	if err != nil { // The end of the stop is unknown, so waiting may help.
 		return false
 	}

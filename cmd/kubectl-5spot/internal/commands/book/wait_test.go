@@ -17,7 +17,9 @@ limitations under the License.
 package book
 
 import (
+	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -94,6 +96,26 @@ func bookedWithStatus(reason string, stalled bool, stop time.Duration) *fleetfix
 	return f
 }
 
+func TestBookPrintsWhatItWaitsForOnStandardError(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Schedule(f.Deployment(f.Cluster("dev").Name, "workers", 2), "workers", environment.AlwaysOpen(), 2)
+	f.Book("dev", "ci", 0, time.Hour).Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.BookingStartingReason, "details")
+	server := plugintest.LogInToFleet(t, f)
+	var polls atomic.Int32
+	server.BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
+		if strings.HasSuffix(r.URL.Path, "/bookings/ci") && polls.Add(1) == 3 {
+			ready := server.Find("bookings", "", "ci")[0].(*v1alpha1.Booking).DeepCopy()
+			ready.Status.Conditions[0].Status = metav1.ConditionTrue
+			server.Put(ready)
+		}
+		return true
+	}
+
+	out, progress, err := plugin.ExecuteLine(t, "book dev --name ci --for 4h --wait")
+	NewWithT(t).Expect(progress, err).To(Equal("  Waiting for Booking default/ci: details\n"))
+	NewWithT(t).Expect(out).NotTo(ContainSubstring("Waiting"))
+}
+
 func TestBookingWaitContinuesIfAStopEndsInTime(t *testing.T) {
 	for stop, continues := range map[time.Duration]bool{time.Hour: true, 4 * time.Hour: false} {
 		g := NewWithT(t)
@@ -101,8 +123,8 @@ func TestBookingWaitContinuesIfAStopEndsInTime(t *testing.T) {
 		plugintest.LogInToFleet(t, f)
 		management, namespace, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader(false)
 		g.Expect(err).NotTo(HaveOccurred())
-		w := &bookingWait{management: management, key: client.ObjectKey{Namespace: namespace, Name: "ci"}, deadline: f.Now.Add(5 * time.Hour)}
-		done, err := w.poll(t.Context())
+		w := &bookingWait{key: client.ObjectKey{Namespace: namespace, Name: "ci"}, deadline: f.Now.Add(5 * time.Hour)}
+		done, err := w.poll(t.Context(), management)
 		g.Expect(done).To(BeFalse())
 		g.Expect(err == nil).To(Equal(continues), "the Booking lasts 3h, and the stop %s: %v", stop, err)
 	}

@@ -29,7 +29,6 @@ import (
 
 	"github.com/spf13/cobra"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/util/wait"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -92,7 +91,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		}
 
 		ctx := cmd.Context()
-		selected.Management = waitForFirstStatus(ctx, selected.Management, selected.Refs)
+		selected.Management = waitForFirstStatus(ctx, cmd.ErrOrStderr(), selected.Management, selected.Refs)
 		run := newExplainRun(ctx, &s, selected)
 		var all []explanation
 		err = selected.ForEach(cmd, &s, func(ref selection.Ref) error {
@@ -303,7 +302,7 @@ const firstStatusTimeout = 5 * time.Second
 
 // waitForFirstStatus returns a snapshot in which each ScheduledMachine that was just created has a status, unless that
 // takes too long. Otherwise, running explain right after kubectl apply would wrongly suggest that the manager is down.
-func waitForFirstStatus(ctx context.Context, management live.Reader, refs []selection.Ref) live.Reader {
+func waitForFirstStatus(ctx context.Context, w io.Writer, management live.Reader, refs []selection.Ref) live.Reader {
 	isNew := func(ref selection.Ref) bool {
 		if !ref.MatchesKind(kinds.ScheduledMachine) {
 			return false
@@ -313,12 +312,14 @@ func waitForFirstStatus(ctx context.Context, management live.Reader, refs []sele
 		return exists && situation.Situation{ScheduledMachine: sm}.Unseen() && time.Since(sm.CreationTimestamp.Time) <= firstStatusTimeout
 	}
 
-	_ = wait.PollUntilContextTimeout(ctx, firstStatusTimeout/20, firstStatusTimeout, true, func(context.Context) (bool, error) {
-		if !slices.ContainsFunc(refs, isNew) {
-			return true, nil
+	// After a timeout, the explanation reports the missing status.
+	_ = cli.Wait(ctx, w, time.Now().Add(firstStatusTimeout), func() ([]string, error) {
+		i := slices.IndexFunc(refs, isNew)
+		if i < 0 {
+			return nil, nil
 		}
 		management = management.Refresh()
-		return false, nil
+		return []string{"the first status of ScheduledMachine " + refs[i].Name}, nil
 	})
 	return management
 }

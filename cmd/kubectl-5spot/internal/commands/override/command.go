@@ -151,7 +151,7 @@ func overrideCommand(f cli.Factory, o *overrideOptions, decide decideFunc, cmd *
 			err = cli.PrintResults(run.output, cmd.OutOrStdout(), run.overrides, run.selection.Single(), err)
 		}
 		if *shouldWait && run.dryRun == cli.DryRunNone && len(run.goals) > 0 {
-			err = errors.Join(err, waitForGoals(cmd.Context(), run.management, run.messages, run.goals, *timeout))
+			err = errors.Join(err, run.waitForGoals(cmd.Context(), *timeout))
 		}
 		return err
 	}

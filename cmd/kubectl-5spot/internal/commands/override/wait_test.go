@@ -17,7 +17,9 @@ limitations under the License.
 package override
 
 import (
+	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -147,7 +149,27 @@ func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	var out strings.Builder
 	management, _, err := cli.NewFactory(&pflag.FlagSet{}).ManagementReader(false)
 	NewWithT(t).Expect(err).NotTo(HaveOccurred())
-	err = waitForGoals(t.Context(), management, &out, []goal{{ref: ref, on: true}, {ref: ref}}, 0)
+	r := &overrideRun{management: management, messages: &out, goals: []goal{{ref: ref, on: true}, {ref: ref}}}
+	err = r.waitForGoals(t.Context(), 0)
 	NewWithT(t).Expect(err).To(MatchError(HavePrefix("timed out after 0s waiting until ScheduledMachine default/batch-worker is Ready")))
 	NewWithT(t).Expect(out.String()).To(Equal("ScheduledMachine default/batch-worker has no Machine\n"))
+}
+
+func TestStopPrintsWhatItWaitsForOnStandardError(t *testing.T) {
+	f, desk := plugintest.SleepingCluster()
+	stopped := desk.DeepCopy()
+	desk.Status.MachineRef = &v1alpha1.ObjectReference{Name: desk.Name}
+	desk.Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.HostNotDeletedReason, "a budget blocks the drain")
+	server := plugintest.LogInToFleet(t, f)
+	var polls atomic.Int32
+	server.BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
+		if strings.HasSuffix(r.URL.Path, "/scheduledmachines/desk") && polls.Add(1) == 3 {
+			server.Put(stopped)
+		}
+		return true
+	}
+
+	out, progress, err := plugin.ExecuteLine(t, "stop desk --for 1h --wait")
+	NewWithT(t).Expect(progress, err).To(Equal("  Waiting for ScheduledMachine default/desk: a budget blocks the drain\n"))
+	NewWithT(t).Expect(out).To(And(HaveSuffix("\nScheduledMachine default/desk has no Machine\n"), Not(ContainSubstring("Waiting"))))
 }

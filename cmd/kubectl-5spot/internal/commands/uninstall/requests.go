@@ -20,7 +20,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -28,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 )
 
@@ -97,46 +97,11 @@ func remove(ctx context.Context, c client.Client, o client.Object, policy metav1
 	})
 }
 
-const (
-	pollInterval = time.Second
-	// reportInterval is the least time between two lists of what the command waits for, and maxReported is their length.
-	reportInterval = 10 * time.Second
-	maxReported    = 10
-)
-
-// waitUntilDone calls attempt until nothing is pending. It prints what is still pending at the second attempt, and
-// whenever that changes.
+// waitUntilDone calls attempt until nothing is pending.
 func (r *run) waitUntilDone(ctx context.Context, attempt func(context.Context) (pending []string, err error)) error {
-	var reported string
-	var nextReport time.Time
-	for isFirst := true; ; isFirst = false {
-		pending, err := attempt(ctx)
-		if err != nil || len(pending) == 0 {
-			return err
-		}
-		text := describePending(pending)
-		if time.Now().After(r.deadline) {
-			return fmt.Errorf("--timeout has expired. Check that the manager is running, and that it can reach the Clusters:\n%s", text)
-		}
-		isNews := !isFirst && text != reported
-		if isNews && time.Now().After(nextReport) {
-			fmt.Fprintln(r.Out, text)
-			reported = text
-			nextReport = time.Now().Add(reportInterval)
-		}
-		select {
-		case <-ctx.Done():
-			return ctx.Err()
-		case <-time.After(pollInterval):
-		}
+	err := cli.Wait(ctx, r.Out, r.deadline, func() ([]string, error) { return attempt(ctx) })
+	if cli.IsTimeout(err) {
+		return fmt.Errorf("--timeout has expired. Check that the manager is running, and that it can reach the Clusters:\n%w", err)
 	}
-}
-
-func describePending(pending []string) string {
-	const prefix = "  Waiting for "
-	text := prefix + strings.Join(pending[:min(len(pending), maxReported)], "\n"+prefix)
-	if len(pending) > maxReported {
-		text += fmt.Sprintf("\n%s%d more", prefix, len(pending)-maxReported)
-	}
-	return text
+	return err
 }
