@@ -17,6 +17,7 @@ limitations under the License.
 package uninstall
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -30,9 +31,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
@@ -183,17 +186,20 @@ func (p *plan) neededPermissions() (needed []authorizationv1.ResourceAttributes)
 }
 
 func findMissingPermissions(ctx context.Context, c client.Writer, p *plan) ([]string, error) {
-	var missing []string
-	for _, needed := range p.neededPermissions() {
+	all := p.neededPermissions()
+	missing, errs := make([]string, len(all)), make([]error, len(all))
+	parallel.Each(slices.All(all), cli.BatchSize, func(i int, needed authorizationv1.ResourceAttributes) {
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &needed}}
-		if err := c.Create(ctx, review); err != nil {
-			return nil, fmt.Errorf("checking your permissions: %w", err)
-		}
+		errs[i] = c.Create(ctx, review)
 		if !review.Status.Allowed {
-			missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s %s.%s/%s", needed.Verb, needed.Resource, needed.Group, needed.Subresource), "/"))
+			missing[i] = strings.TrimSuffix(fmt.Sprintf("%s %s.%s/%s", needed.Verb, needed.Resource, needed.Group, needed.Subresource), "/")
 		}
+	})
+	if err := cmp.Or(errs...); err != nil {
+		return nil, fmt.Errorf("checking your permissions: %w", err)
 	}
 
+	missing = slices.DeleteFunc(missing, func(permission string) bool { return permission == "" })
 	if len(missing) == 0 {
 		return nil, nil
 	}

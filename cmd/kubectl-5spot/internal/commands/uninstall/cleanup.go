@@ -21,6 +21,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -31,6 +32,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -41,7 +44,9 @@ import (
 type pass struct {
 	*fleet
 	management client.Client
-	// pending names the objects that had marks.
+	progress   cli.Progress
+	// pending names the objects that had marks. mu protects it from concurrent writes.
+	mu      sync.Mutex
 	pending []string
 }
 
@@ -56,8 +61,9 @@ func (r *run) repeatPass(ctx context.Context, forbidden func(*fleet) []client.Ob
 		if len(found) > 0 {
 			return nil, errCreatedMeanwhile(found[0])
 		}
-		p := &pass{fleet: f, management: r.Management}
+		p := &pass{fleet: f, management: r.Management, progress: r.Progress}
 		err = do(ctx, p)
+		slices.Sort(p.pending)
 		return p.pending, err
 	})
 }
@@ -121,6 +127,9 @@ func (p *pass) checkAgain(cluster client.ObjectKey, subject string) {
 	if staysMarked(p.clusters[cluster]) {
 		return
 	}
+
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	p.pending = append(p.pending, subject+" to stay free of this provider's annotations, labels, conditions and taints")
 }
 
@@ -133,43 +142,32 @@ func (p *pass) unmark(ctx context.Context, o client.Object, manager string, chan
 		statusWritten, err = editStatus(ctx, p.management, o, func() { removeConditions(withStatus, conditionTypes) })
 		written = written || statusWritten
 	}
-	if err != nil {
-		return fmt.Errorf("cleaning %w", err)
-	}
 	if written {
 		p.checkAgain(clusterOf(o), describe(o))
 	}
-	return nil
+	return err
 }
 
 func (p *pass) unschedulePools(ctx context.Context) error {
-	for _, pool := range p.pools {
-		err := p.unmark(ctx, pool.Object, fieldManagerFor(pool), func() { unschedulePool(p.clusterOfPool(pool), pool) }, poolConditions)
-		if err != nil {
-			return err
-		}
-	}
-	return nil
+	return writeAll(p.progress, "cleaning", p.pools, func(scaled pool.Pool) error {
+		return p.unmark(ctx, scaled.Object, fieldManagerFor(scaled), func() { unschedulePool(p.clusterOfPool(scaled), scaled) }, poolConditions)
+	})
 }
 
 // unmarkObjects leaves the Machines of a Cluster that is given up alone. If the manager can reach that Cluster, their
 // conditions tell it which Nodes to clean.
 func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.ObjectKey]) error {
-	for _, machine := range p.sortedMachines() {
-		if givenUp.Has(clusterOf(machine)) {
-			continue
-		}
-		if err := p.unmark(ctx, machine, fieldManager, func() { unmarkMachine(machine) }, machineConditions); err != nil {
-			return err
-		}
+	machines := slices.DeleteFunc(p.sortedMachines(), func(m *clusterv1.Machine) bool { return givenUp.Has(clusterOf(m)) })
+	err := writeAll(p.progress, "cleaning", machines, func(m *clusterv1.Machine) error {
+		return p.unmark(ctx, m, fieldManager, func() { unmarkMachine(m) }, machineConditions)
+	})
+	if err != nil {
+		return err
 	}
 
-	for _, o := range slices.Concat(p.others, asObjects(p.sortedClusters())) {
-		if err := p.unmark(ctx, o, fieldManager, func() { unmark(o) }, nil); err != nil {
-			return err
-		}
-	}
-	return nil
+	return writeAll(p.progress, "cleaning", slices.Concat(p.others, asObjects(p.sortedClusters())), func(o client.Object) error {
+		return p.unmark(ctx, o, fieldManager, func() { unmark(o) }, nil)
+	})
 }
 
 func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
@@ -191,16 +189,13 @@ func (p *pass) editNodes(ctx context.Context, w *workloadCluster, change func(*c
 		return nil
 	}
 
-	for _, node := range w.nodes {
+	return writeAll(p.progress, "cleaning "+describe(w.cluster)+":", w.nodes, func(node *corev1.Node) error {
 		written, err := edit(ctx, w.client, node, fieldManager, func() { change(node, p.machineOfNode(w.cluster, node)) })
-		if err != nil {
-			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
-		}
 		if written {
 			p.checkAgain(clusterOf(w.cluster), describe(node)+" of "+describe(w.cluster))
 		}
-	}
-	return nil
+		return err
+	})
 }
 
 // deleteReclaimConfig deletes the ConfigMap that the manager writes for killIfCommands. Without the permission, it stays

@@ -80,7 +80,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			return err
 		}
 		clusters := workload.Clusters{Secrets: management, Scheme: management.Scheme(), Controller: "kubectl-5spot"}
-		run := &Command{Options: options, Management: management, Connect: clusters.Connect, Out: printableWriter{cmd.OutOrStdout()}}
+		run := &Command{Options: options, Management: management, Connect: clusters.Connect, Out: printableWriter{cmd.OutOrStdout()}, Progress: f.Progress(cmd)}
 		if !*yes {
 			run.Confirm = func() error { return confirmUninstall(cmd.InOrStdin(), cmd.ErrOrStderr(), cfg.Host) }
 		}

@@ -94,25 +94,30 @@ func (r *run) deleteAll(ctx context.Context, objects []client.Object, lists ...c
 	deleted := sets.New[types.UID]()
 	for _, o := range objects {
 		deleted.Insert(o.GetUID())
-		if err := remove(ctx, r.Management, o, r.plan.propagationFor(o)); err != nil {
-			return fmt.Errorf("deleting %w", err)
-		}
+	}
+
+	listAgain(ctx, r.Management, objects...)
+	err := writeAll(r.Progress, "deleting", objects, func(o client.Object) error { return remove(ctx, r.Management, o, r.plan.propagationFor(o)) })
+	if err != nil {
+		return err
 	}
 
 	giveUpAt := time.Now().Add(giveUpAfter)
 	return r.waitUntilDone(ctx, func(ctx context.Context) (pending []string, err error) {
 		l := &lister{client: r.Management}
-		for _, o := range items[client.Object](ctx, l, lists...) {
+		remaining := items[client.Object](ctx, l, lists...)
+		for _, o := range remaining {
 			if !deleted.Has(o.GetUID()) {
 				return nil, errCreatedMeanwhile(o)
 			}
 			pending = append(pending, describeDeletion(o))
-			_, err := edit(ctx, r.Management, o, fieldManager, func() { r.plan.unblockDeletion(o, time.Now().After(giveUpAt)) })
-			if err != nil {
-				return nil, fmt.Errorf("finishing the deletion of %w", err)
-			}
 		}
-		return pending, l.err
+
+		err = writeAll(r.Progress, "finishing the deletion of", remaining, func(o client.Object) error {
+			_, err := edit(ctx, r.Management, o, fieldManager, func() { r.plan.unblockDeletion(o, time.Now().After(giveUpAt)) })
+			return err
+		})
+		return pending, cmp.Or(l.err, err)
 	})
 }
 

@@ -64,3 +64,30 @@ func TestUninstallNamesOnlyTheLossesSinceItsStart(t *testing.T) {
 			ContainSubstring("Pod jobs/render remains"), ContainSubstring("Volume cache remains"), ContainSubstring("Pod db and its volume remain")))
 	})
 }
+
+func TestUninstallListsAgainInsteadOfWritingOutdatedObjects(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		objects := installation()
+		for _, name := range []string{"a", "b", "c"} {
+			objects = append(objects, deployment(name, 2), closed(name, name, `outside: {replicas: 0}`))
+		}
+		w := newWorld(t, objects...)
+		w.runManager()
+
+		// The manager reports the pause on each ScheduledPool and its pool.
+		touch := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"labels": {"seen": "true"}}}`))
+		w.management = interceptor.NewClient(w.management, interceptor.Funcs{
+			Patch: func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, options ...client.PatchOption) error {
+				err := c.Patch(ctx, o, patch, options...)
+				if sp, isSchedule := o.(*v1alpha1.ScheduledPool); isSchedule {
+					w.Expect(c.Patch(ctx, sp.DeepCopy(), touch)).To(Succeed())
+					w.Expect(c.Patch(ctx, deployment(sp.Name, 0), touch)).To(Succeed())
+				}
+				return err
+			},
+		})
+
+		w.Expect(w.run(Options{})).To(Succeed())
+		w.Expect(w.conflicts).To(BeZero())
+	})
+}

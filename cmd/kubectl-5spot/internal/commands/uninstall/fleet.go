@@ -35,8 +35,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 )
 
@@ -68,25 +70,34 @@ type lister struct {
 }
 
 // items returns the objects of the lists' kinds, each kind sorted by namespace and name. A kind without a CRD has none.
-func items[T client.Object](ctx context.Context, l *lister, lists ...client.ObjectList) (all []T) {
-	for _, list := range lists {
-		if l.err != nil {
-			return nil
-		}
+func items[T client.Object](ctx context.Context, l *lister, lists ...client.ObjectList) []T {
+	if l.err != nil {
+		return nil
+	}
+
+	found, errs := make([][]client.Object, len(lists)), make([]error, len(lists))
+	parallel.Each(slices.All(lists), cli.BatchSize, func(i int, list client.ObjectList) {
 		list = list.DeepCopyObject().(client.ObjectList) // Callers can reuse the empty list.
-		err := l.client.List(ctx, list)
-		if meta.IsNoMatchError(err) {
-			continue
+		if err := l.client.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {
+			errs[i] = fmt.Errorf("listing all objects of kind %s: %w", strings.TrimSuffix(kindOf(list), "List"), err)
 		}
-		if err != nil {
-			l.err = fmt.Errorf("listing all objects of kind %s: %w", strings.TrimSuffix(kindOf(list), "List"), err)
-			return nil
-		}
-		for _, o := range sortedByKey(object.ItemsOf(list)) {
-			all = append(all, o.(T))
+		found[i] = sortedByKey(object.ItemsOf(list))
+	})
+
+	l.err = cmp.Or(errs...)
+	if l.err != nil {
+		return nil
+	}
+	return ofType[T](slices.Concat(found...))
+}
+
+func ofType[T client.Object](objects []client.Object) (matching []T) {
+	for _, o := range objects {
+		if typed, matches := o.(T); matches {
+			matching = append(matching, typed)
 		}
 	}
-	return all
+	return matching
 }
 
 func sortedByKey[T client.Object](objects []T) []T {
@@ -173,18 +184,20 @@ func readFleet(ctx context.Context, c client.Client) (*fleet, error) {
 		f.pools = append(f.pools, pool.Of(o))
 	}
 
-	f.clusters = byKey(items[*clusterv1.Cluster](ctx, l, &clusterv1.ClusterList{}))
-	f.machines = byKey(items[*clusterv1.Machine](ctx, l, &clusterv1.MachineList{}))
-	f.classes = items[*clusterv1.ClusterClass](ctx, l, &clusterv1.ClusterClassList{})
-	f.scheduledPools = items[*v1alpha1.ScheduledPool](ctx, l, &v1alpha1.ScheduledPoolList{})
-	f.scheduledMachines = items[*v1alpha1.ScheduledMachine](ctx, l, &v1alpha1.ScheduledMachineList{})
-	f.gates = items[*v1alpha1.NodeGate](ctx, l, &v1alpha1.NodeGateList{})
-	f.inputs = items[client.Object](ctx, l, inputLists()...)
-	f.aether = items[client.Object](ctx, l, &v1alpha1.AetherAddonList{}, &v1alpha1.AetherInstallationList{})
-
 	crds := &metav1.PartialObjectMetadataList{}
 	crds.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinitionList"))
-	f.crds = items[*metav1.PartialObjectMetadata](ctx, l, crds)
+	all := items[client.Object](ctx, l, &clusterv1.ClusterList{}, &clusterv1.MachineList{}, &clusterv1.ClusterClassList{},
+		&v1alpha1.ScheduledPoolList{}, &v1alpha1.ScheduledMachineList{}, &v1alpha1.NodeGateList{}, crds)
+	f.clusters = byKey(ofType[*clusterv1.Cluster](all))
+	f.machines = byKey(ofType[*clusterv1.Machine](all))
+	f.classes = ofType[*clusterv1.ClusterClass](all)
+	f.scheduledPools = ofType[*v1alpha1.ScheduledPool](all)
+	f.scheduledMachines = ofType[*v1alpha1.ScheduledMachine](all)
+	f.gates = ofType[*v1alpha1.NodeGate](all)
+	f.crds = ofType[*metav1.PartialObjectMetadata](all)
+
+	f.inputs = items[client.Object](ctx, l, inputLists()...)
+	f.aether = items[client.Object](ctx, l, &v1alpha1.AetherAddonList{}, &v1alpha1.AetherInstallationList{})
 	others := append(l.providerLists(f.crds), &clusterv1.MachineSetList{}, &clusterv1.MachineHealthCheckList{})
 	f.others = items[client.Object](ctx, l, others...)
 	return f, l.err

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 )
 
@@ -36,6 +37,28 @@ const fieldManager = "5spot-uninstall"
 
 // conflictBackoff outlasts the burst of status updates that follows a change of a pool.
 var conflictBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5, Jitter: 0.5}
+
+// writeAll calls write for several objects at a time, and stops after a batch with an error. verb starts that error.
+func writeAll[T any](p cli.Progress, verb string, objects []T, write func(T) error) error {
+	for _, err := range cli.WriteAll(p, objects, write) {
+		if err != nil {
+			return fmt.Errorf("%s %w", verb, err)
+		}
+	}
+	return nil
+}
+
+// listAgain updates objects of the plan that earlier steps have outdated, so that their writes do not conflict. If an
+// object cannot be read or was recreated, its write reports that.
+func listAgain(ctx context.Context, c client.Client, objects ...client.Object) {
+	snapshot := listing.NewClient(c, metav1.NamespaceAll)
+	for _, o := range objects {
+		key, current := client.ObjectKeyFromObject(o), o.DeepCopyObject().(client.Object)
+		if snapshot.Get(ctx, key, current) == nil && current.GetUID() == o.GetUID() {
+			_ = snapshot.Get(ctx, key, o) // This sends no further request.
+		}
+	}
+}
 
 // withCurrent calls write, and repeats it after a conflict with the current version of the object in o. An object that
 // no longer exists needs no write.

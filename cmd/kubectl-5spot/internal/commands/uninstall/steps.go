@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -81,37 +82,36 @@ func (c *Command) execute(ctx context.Context, p *plan) error {
 
 func (r *run) pauseSchedules(ctx context.Context) error {
 	record := pause.Record{By: "kubectl 5spot uninstall", Reason: "run that command again if it was interrupted", Since: metav1.Now()}
-	for _, o := range slices.Concat(asObjects(r.plan.scheduledPools), asObjects(r.plan.scheduledMachines)) {
+	return writeAll(r.Progress, "pausing", slices.Concat(asObjects(r.plan.scheduledPools), asObjects(r.plan.scheduledMachines)), func(o client.Object) error {
 		if isTerminating(o) || annotations.HasPaused(o) {
-			continue
+			return nil
 		}
-		if _, err := edit(ctx, r.Management, o, fieldManager, func() { pause.Set(o, record) }); err != nil {
-			return fmt.Errorf("pausing %w", err)
-		}
-	}
-	return nil
+		_, err := edit(ctx, r.Management, o, fieldManager, func() { pause.Set(o, record) })
+		return err
+	})
 }
 
 func (r *run) resizePools(ctx context.Context) error {
+	var pools []client.Object
 	for _, planned := range r.plan.sizes {
-		p := planned.pool
-		if _, err := edit(ctx, r.Management, p.Object, fieldManagerFor(p), planned.resizeAndRecord); err != nil {
-			return fmt.Errorf("resizing %w", err)
-		}
+		pools = append(pools, planned.pool.Object)
 	}
-	return nil
+
+	listAgain(ctx, r.Management, pools...)
+	return writeAll(r.Progress, "resizing", r.plan.sizes, func(planned poolPlan) error {
+		_, err := edit(ctx, r.Management, planned.pool.Object, fieldManagerFor(planned.pool), planned.resizeAndRecord)
+		return err
+	})
 }
 
 func (r *run) removeVariables(ctx context.Context) error {
-	for _, cluster := range r.plan.clustersWithScheduleVariable() {
-		err := withCurrent(ctx, r.Management, cluster, func() error {
+	clusters := r.plan.clustersWithScheduleVariable()
+	listAgain(ctx, r.Management, asObjects(clusters)...)
+	return writeAll(r.Progress, "removing the variable schedule from", clusters, func(cluster *clusterv1.Cluster) error {
+		return withCurrent(ctx, r.Management, cluster, func() error {
 			return r.Management.Patch(ctx, cluster, scheduleRemoval(cluster), client.FieldOwner(fieldManager))
 		})
-		if err != nil {
-			return fmt.Errorf("removing the variable schedule from %w", err)
-		}
-	}
-	return nil
+	})
 }
 
 func (r *run) deleteScheduledPools(ctx context.Context) error {

@@ -29,6 +29,8 @@ import (
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 )
 
 // Options holds the choices of the user.
@@ -54,8 +56,9 @@ type Command struct {
 	Connect func(ctx context.Context, cluster client.ObjectKey) (client.Client, error)
 	// Confirm returns nil if the user accepts the plan. If it is nil, the plan counts as accepted.
 	Confirm func() error
-	// Out receives the plan and the progress.
-	Out io.Writer
+	// Out receives the plan and the steps, and Progress the counts during a long step.
+	Out      io.Writer
+	Progress cli.Progress
 }
 
 var errBlocked = errors.New("nothing was changed: fix the problems above, and run the command again")

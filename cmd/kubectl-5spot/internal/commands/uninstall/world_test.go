@@ -20,8 +20,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -55,6 +57,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -80,6 +83,10 @@ type world struct {
 	// writes counts the writes of the command. Write number failAt takes effect but returns an error. All later writes
 	// fail without effect.
 	writes, failAt int
+	// conflicts counts the writes of an outdated version.
+	conflicts int
+	// mu runs the concurrent requests of the command one at a time.
+	mu sync.Mutex
 	// forbidden is a resource that the user may not write.
 	forbidden        string
 	managerIsStopped bool
@@ -149,7 +156,7 @@ func uidOf(o client.Object) types.UID { return types.UID(describe(o)) }
 func (w *world) uninstall(options Options, confirm ...func() error) (string, error) {
 	var out strings.Builder
 	options.Timeout = time.Minute
-	c := &Command{Options: options, Management: w.asUser(w.management), Out: &out}
+	c := &Command{Options: options, Management: w.asUser(w.management), Out: &out, Progress: cli.Progress{Out: io.Discard, Clock: clock.RealClock{}}}
 	c.Connect = func(_ context.Context, cluster client.ObjectKey) (client.Client, error) {
 		if cluster.Name != reachable {
 			return nil, errors.New("connection refused")
@@ -170,11 +177,16 @@ func (w *world) run(options Options, confirm ...func() error) error {
 }
 
 func (w *world) write(send func() error) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
 	if w.failAt > 0 && w.writes >= w.failAt {
 		return errInterrupted
 	}
 	w.writes++
 	err := send()
+	if apierrors.IsConflict(err) {
+		w.conflicts++
+	}
 	if w.writes == w.failAt {
 		return errInterrupted
 	}
@@ -193,6 +205,8 @@ func (w *world) asUser(c client.WithWatch) client.Client {
 		List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 			switch list.(type) {
 			case *v1alpha1.ScheduledMachineList, *v1alpha1.NodeGateList:
+				w.mu.Lock()
+				defer w.mu.Unlock()
 				w.finalize()
 			case *clusterv1.MachineDeploymentList:
 				if w.managerIsFast {
