@@ -142,3 +142,36 @@ var _ = It("Each example Role for teams can run the commands that find the cause
 		}
 	}
 })
+
+var _ = It("A user who may get but not list can run each command for named objects", func() {
+	const first, second = "unlisted-1", "unlisted-2"
+	for _, name := range []string{first, second} {
+		create(cluster, name, v1alpha1.ScheduleActiveCondition, "False/OutOfWindow", func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.Schedule = environment.Window(time.Now().Add(6*time.Hour), time.Now().Add(7*time.Hour))
+		})
+	}
+	DeferCleanup(func() { mustKubectl("delete", "booking", first, "--ignore-not-found") })
+
+	user := logInWithRole("getter", &rbacv1.Role{Rules: []rbacv1.PolicyRule{{
+		APIGroups: []string{v1alpha1.GroupVersion.Group, "cluster.x-k8s.io"}, Resources: []string{rbacv1.ResourceAll},
+		Verbs: []string{"get", "create", "update", "patch", "delete", "book"},
+	}}})
+	denial, _ := kubectl(user, "get", "sm")
+	Expect(denial).To(ContainSubstring("cannot list"))
+
+	both := first + " " + second
+	booking := "book " + cluster + " --schedule sm/" + first + " --name " + first + " --from " + time.Now().Add(48*time.Hour).Format(time.RFC3339)
+	for _, step := range []struct{ command, want string }{
+		{"explain " + both, second},
+		{"preview " + both, second},
+		{"stop " + both + " --for 1h --wait", second + " has no Machine"},
+		{"start " + both + " --for 1h --dry-run=server", second + ": on until"},
+		{"resume " + both, second + ": following the schedule"},
+		{"pause " + both, second + ": paused"},
+		{"unpause " + both, second + ": ended the pause"},
+		{booking + " --for 1h", "is booked for 1h"},
+		{booking + " --for 2h", "is booked for 2h"},
+	} {
+		Expect(kubectl(user, strings.Fields("5spot "+step.command)...)).To(ContainSubstring(step.want), step.command)
+	}
+})
