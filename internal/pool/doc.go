@@ -23,6 +23,7 @@ limitations under the License.
 //   - scaledown follows the Machines that a scale-down removes.
 //   - schedules matches pools and ScheduledPools, and evaluates them with their Bookings for sizing.
 //   - ownership finds the other tools that write the size.
+//   - declared computes the declared taints of a pool, for its own Nodes and for those of ScheduledMachines.
 //   - report computes the status of a ScheduledPool from the decision and the Nodes.
 //   - targets finds what a Booking applies to, and templates what a ScheduledMachine takes from a pool.
 //

@@ -23,6 +23,11 @@ import (
 
 // A user can end a shortage by lowering a size to the Nodes that the pool has. The end of a window, a stop and a
 // cancelled Booking are no such repair.
+//
+// Add no case to this file. It guesses whether an edit has repaired a failed window, and each further guess can hide a
+// real failure. A Warning that outlasts an edit is no fault, because a test start or disabling the schedule ends it.
+// If these cases hide a failure in practice, replace them with one rule: a shortage ends once the pool has the Nodes of
+// every window. With that rule, lowering a size to 0 or beside a larger peak would keep the Warning.
 
 // isLargestSizeLowered reports whether, after a change, no window needs more Nodes than the pool has. No scheduled
 // start would then end a failure.
