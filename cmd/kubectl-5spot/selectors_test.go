@@ -23,6 +23,7 @@ import (
 	"path"
 	"regexp"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -81,7 +82,10 @@ func logInToLabelledFleet(t *testing.T, command string) sets.Set[string] {
 		all.Objects = append(all.Objects, f.Objects...)
 	}
 	changed := sets.New[string]()
+	var mu sync.Mutex
 	plugintest.LogInToFleet(t, all).BeforeWrite = func(_ http.ResponseWriter, r *http.Request) bool {
+		mu.Lock()
+		defer mu.Unlock()
 		changed.Insert(rowOf(r))
 		return true
 	}
