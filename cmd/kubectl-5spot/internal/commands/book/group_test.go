@@ -267,6 +267,9 @@ func TestBookOnlyRunningReportsThatItBookedNothing(t *testing.T) {
 	g.Expect(warnings, err).To(ContainSubstring("nothing was booked"))
 	_, _, err = plugin.ExecuteLine(t, "book typo --only-running --for 1h")
 	g.Expect(err).To(MatchError(ContainSubstring("typo")))
+	g.Expect(bookingKeys(server)).To(BeEmpty())
+
+	server = plugintest.LogInToFleet(t, twoNamespaces())
 	server.Unreadable = "scheduledpools"
 	_, _, err = plugin.ExecuteLine(t, "book dev --only-running --for 1h")
 	g.Expect(err).To(MatchError(ContainSubstring("could not book")))
