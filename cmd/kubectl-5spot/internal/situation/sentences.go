@@ -45,6 +45,11 @@ func WithoutSentences(message, known string) string {
 			lines = append(lines, strings.TrimRight(strings.Join(kept, ""), " \n"))
 		}
 	}
+
+	hasOnlyHeading := len(lines) == 1 && strings.HasSuffix(lines[0], ":")
+	if hasOnlyHeading { // Its whole list is known.
+		return ""
+	}
 	return strings.Join(lines, "\n")
 }
 

@@ -31,6 +31,7 @@ func TestWithoutRemovesOnlyKnownSentences(t *testing.T) {
 		"Not Ready: * NodeHealthy: no Node yet.":       "",
 		"2 Nodes are Ready. Scheduled replicas: 12.":   "2 Nodes are Ready. Scheduled replicas: 12.",
 		"The last window failed at 08:00: No capacity": "The last window failed at 08:00: No capacity",
+		"Drain:\n  * NodeHealthy: no Node yet":         "",
 		"Drain:\n  * Pod a":                            "Drain:\n  * Pod a",
 	} {
 		NewWithT(t).Expect(WithoutSentences(message, known)).To(Equal(want), message)
