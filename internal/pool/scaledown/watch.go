@@ -41,7 +41,8 @@ func MachineChanged() predicate.Predicate {
 			after := e.ObjectNew.(*clusterv1.Machine)
 			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
-			awaitsJudgment := capi.IsDrainBlocked(before) || ShutdownOf(after).TimedOut != ""
+			state := ShutdownOf(after)
+			awaitsJudgment := capi.IsDrainBlocked(before) || state.TimedOut != "" || state.Stage == Draining
 			hasDeadline := isShuttingDown(after) && stage != shutdown.Terminating
 			return nodeLookupEnded || awaitsJudgment || hasDeadline
 		},

@@ -111,6 +111,17 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 			HaveField("DeletionTimestamp", BeNil()), HaveField("Annotations", Not(HaveKey(ContainSubstring("drain"))))))
 	})
 
+	It("names the lost Pod if someone else deletes a host during its drain", func() {
+		start("interrupted", "0s")
+		stop()
+		expectBlockedDrain()
+
+		expectations.Delete(ctx, env.Client, &clusterv1.Machine{ObjectMeta: busy.key()}) // As a rollout does.
+		Eventually(replicas).Should(BeZero())
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict", And(
+			HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("default/"+database.Name)))))
+	})
+
 	It("deletes a host when the user's timeout expires, and names its lost Pod", func() {
 		start("timed-out", shortTimeout)
 		stop()

@@ -126,3 +126,20 @@ func TestEditedTimeoutReachesTheManagersDrainAndItsLossFailsTheWindow(t *testing
 	o := f.Observe()
 	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("team/db"))))
 }
+
+func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.T) {
+	for name, row := range map[string]struct {
+		attempt scaledown.Attempt
+		want    OmegaMatcher
+	}{
+		"a Pod remains": {scaledown.Attempt{Message: "Pod team/db: cannot evict pod"}, HaveField("Message", MatchRegexp("^Machine a was deleted during its drain.* team/db"))},
+		"it is drained": {drained, BeNil()},
+	} {
+		f := poolDrainedByManager(2)
+		f.Settle()
+		reportAttempt(f, 0, row.attempt)
+		f.Machines[0].DeletionTimestamp = &metav1.Time{Time: f.Now}
+		o := f.Observe()
+		NewWithT(t).Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(row.want, name)
+	}
+}

@@ -86,6 +86,11 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return windowFailed(status.NewFailedWindow(realNow, losses[0].Reason, losses[0].Message))
 	}
 
+	interrupted := o.interruptedDrain()
+	if interrupted != nil {
+		return interrupted
+	}
+
 	removed := o.Current.ScaledAway(o.Machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
 	if hasEvidence {
@@ -101,6 +106,21 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return nil
 	}
 	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
+}
+
+// interruptedDrain returns the condition for a Machine that someone else has deleted while the manager's drain still
+// waited, or nil. Cluster API does not continue that drain.
+func (o *Observed) interruptedDrain() *metav1.Condition {
+	for i := range o.Machines {
+		m := &o.Machines[i]
+		state := scaledown.ShutdownOf(m)
+		wasWaiting := state.Stage == scaledown.Draining && !state.Attempt.IsOver && state.Attempt.Message != ""
+		if wasWaiting && !m.DeletionTimestamp.IsZero() {
+			message := "Machine " + m.Name + " was deleted during its drain, for example by a rollout, so its remaining Pods stop with the host. " + state.Attempt.Message
+			return windowFailed(status.NewFailedWindow(m.DeletionTimestamp.Time, v1alpha1.DrainTimedOutReason, message))
+		}
+	}
+	return nil
 }
 
 // judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.
