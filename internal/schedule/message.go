@@ -20,11 +20,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
-	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
 
@@ -80,15 +79,10 @@ func describeException(e *exceptionRule) (reason, rule string) {
 	return reason, fmt.Sprintf("%s forces %s %s", e.label(), e, state) + sharedScheduleSuffix(e.sharedName)
 }
 
-// printableName returns the name of the exception without control characters.
-func (e *exceptionRule) printableName() string {
-	return strings.Join(strings.FieldsFunc(e.name, unicode.IsControl), " ")
-}
-
 // label identifies the exception in messages, such as `exceptions[1] "Christmas Day"`.
 func (e *exceptionRule) label() string {
 	label := fmt.Sprintf("exceptions[%d]", e.specIndex)
-	if name := e.printableName(); name != "" {
+	if name := printable.Line(e.name); name != "" {
 		label += ` "` + name + `"`
 	}
 	return label
@@ -132,7 +126,7 @@ func (p *Plan) Exceptions(from, to time.Time) []string {
 func (p *Plan) ExceptionNames(from, to time.Time) []string {
 	var names []string
 	for _, e := range p.expand(from, to).exceptionsInEffect() {
-		if name := cmp.Or(e.printableName(), e.label()); !slices.Contains(names, name) {
+		if name := cmp.Or(printable.Line(e.name), e.label()); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

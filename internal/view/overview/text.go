@@ -24,10 +24,10 @@ import (
 	"slices"
 	"strings"
 	"text/tabwriter"
-	"unicode"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -245,7 +245,7 @@ func writeSection(out io.Writer, title string, lines []Line) {
 	}
 	fmt.Fprintln(out, title)
 	for _, line := range lines {
-		fmt.Fprintln(out, "  "+singleLine(line.Text))
+		fmt.Fprintln(out, "  "+printable.Line(line.Text))
 	}
 	fmt.Fprintln(out)
 }
@@ -286,16 +286,11 @@ func writeTable(out *bufio.Writer, rows [][]string, withNamespace bool) {
 			cells = cells[1:]
 		}
 		for i := range cells {
-			cells[i] = cmp.Or(singleLine(cells[i]), "-")
+			cells[i] = cmp.Or(printable.Line(cells[i]), "-")
 		}
 		fmt.Fprintln(table, strings.Join(cells, "\t"))
 	}
 
 	_ = table.Flush() // The caller gets the error when it flushes out.
 	fmt.Fprintln(out)
-}
-
-// singleLine replaces the characters that would break the table or that a terminal would interpret.
-func singleLine(text string) string {
-	return strings.Join(strings.FieldsFunc(text, unicode.IsControl), " ")
 }
