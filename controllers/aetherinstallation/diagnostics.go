@@ -35,6 +35,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
@@ -133,10 +134,7 @@ func findCause(ctx context.Context, live client.Reader, workloadName string) (st
 		hint, err = guardTolerationsHint(ctx, live, pods)
 	}
 
-	if cause != "" && hint != "" {
-		cause = strings.TrimSuffix(cause, ".") + ". "
-	}
-	return cause + hint, err
+	return sentences.Join(cause, hint), err
 }
 
 // getNodesOfUnreadyPods reads the Nodes of unready Pods one by one. A Node informer would stay in memory

@@ -23,6 +23,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 )
 
 // Request is the user and the reason of a Booking or ScheduleOverride. Both are optional.
@@ -69,7 +70,7 @@ type Cause struct {
 
 // And returns the cause with another sentence.
 func (c Cause) And(sentence string) Cause {
-	c.Text = strings.TrimSuffix(c.Text, ".") + ". " + sentence
+	c.Text = sentences.Join(c.Text, sentence)
 	return c
 }
 

@@ -18,12 +18,12 @@ package report
 
 import (
 	"context"
-	"strings"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 )
 
 // KnownOutageFunc explains why the manager's own connection to a Cluster fails, or returns "". It must not connect.
@@ -46,7 +46,7 @@ func (f KnownOutageFunc) describe(ctx context.Context, cluster *clusterv1.Cluste
 func withConnectionFailure(message string, all []observedPool) string {
 	for i := range all {
 		if all[i].connectionFailure != "" {
-			return strings.TrimSuffix(message, ".") + ". " + all[i].connectionFailure
+			return sentences.Join(message, all[i].connectionFailure)
 		}
 	}
 	return message

@@ -22,7 +22,7 @@ import (
 	"strings"
 )
 
-// Join combines sentences that have no final period. It omits empty and repeated ones.
+// Join puts a period between sentences, unless they have one. It omits empty and repeated ones.
 func Join(sentences ...string) string { return JoinWith(". ", sentences...) }
 
 // JoinWith is like [Join], with another separator.
@@ -32,6 +32,10 @@ func JoinWith(separator string, parts ...string) string {
 		if part != "" && !slices.Contains(kept, part) {
 			kept = append(kept, part)
 		}
+	}
+
+	for i := range len(kept) - 1 {
+		kept[i] = strings.TrimSuffix(kept[i], ".")
 	}
 	return strings.Join(kept, separator)
 }

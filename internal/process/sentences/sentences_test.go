@@ -25,5 +25,6 @@ import (
 func TestJoinOmitsEmptyAndRepeatedSentences(t *testing.T) {
 	g := NewWithT(t)
 	g.Expect(Join("", "It is paused", "", "Unpause it", "It is paused")).To(Equal("It is paused. Unpause it"))
+	g.Expect(Join("It is paused.", "Unpause it.")).To(Equal("It is paused. Unpause it."))
 	g.Expect(Join("", "")).To(BeEmpty())
 }
