@@ -49,8 +49,7 @@ const (
 type Keeper struct {
 	// Dir is the CNI configuration directory.
 	Dir string
-	// Bin is the CNI binary directory. If it is empty or does not exist, binaries are not checked. The
-	// manifests of earlier releases do not mount it.
+	// Bin is the CNI binary directory. If it is empty or does not exist, binaries are not checked.
 	Bin string
 	// Pods, if set, reports whether any Pod on the node has a network namespace.
 	Pods func() bool

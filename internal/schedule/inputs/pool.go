@@ -118,8 +118,7 @@ func validatePoolTarget(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field
 	return errs
 }
 
-// validateClusterSelection checks a spec with a clusterSelector. An earlier release drops that field, so any other
-// way to select pools would then apply to all Clusters.
+// validateClusterSelection checks a spec with a clusterSelector.
 func validateClusterSelection(root *field.Path, spec v1alpha1.ScheduledPoolSpec) field.ErrorList {
 	path := root.Child("clusterSelector")
 	errs := slices.Concat(validateSelector(path, spec.ClusterSelector), validateSelector(root.Child("poolSelector"), spec.PoolSelector))

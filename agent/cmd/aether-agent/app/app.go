@@ -122,7 +122,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	group.Go(func() error { return mgr.Start(ctx) })
 	if a.Reassert {
 		group.Go(func() error { return keeper.Run(ctx) })
-		if !conflist.Missing(a.Plugins) { // Earlier releases do not mount the CNI binary directory.
+		if !conflist.Missing(a.Plugins) { // A patch can remove the mount of the CNI binary directory.
 			group.Go(func() error {
 				return install.Keep(ctx, install.Options{Plugin: a.Program, BinDir: a.Plugins, ConfDir: a.Conflists, Log: a.Log.WithName("install")})
 			})
