@@ -34,12 +34,12 @@ var tiers = []string{"integration", "extended", "periodic", "e2e", "e2e && perio
 
 // suiteTrees maps the directories in which every test needs a tag to the usual tag of a package in them.
 var suiteTrees = map[string]string{
-	"test/alerts/":            "extended",
-	"test/calendar/":          "periodic",
-	"test/e2e/":               "e2e",
-	"test/headlamp/":          "headlamp",
-	"test/integration/":       "integration",
-	"test/pkg/harness/nodes/": "e2e",
+	"cmd/kubectl-5spot/internal/browser/": "periodic",
+	"test/alerts/":                        "extended",
+	"test/e2e/":                           "e2e",
+	"test/headlamp/":                      "headlamp",
+	"test/integration/":                   "integration",
+	"test/pkg/harness/nodes/":             "e2e",
 }
 
 func TestBuildConstraintsNameATier(t *testing.T) {

@@ -24,7 +24,7 @@ pictures: binaries ## Regenerate the pictures in docs/images (needs npm; takes s
 	@mkdir -p $(PICTURES_DIR) && cp hack/pictures/* $(PICTURES_DIR)/
 	npm --prefix $(PICTURES_DIR) install --ignore-scripts --no-audit --no-fund --loglevel=error
 	npm --prefix $(PICTURES_DIR) run build
-	ARTIFACTS="$(CURDIR)/docs/images" $(GO) test -tags=periodic -count=1 ./test/calendar/
+	ARTIFACTS="$(CURDIR)/docs/images" $(GO) test -tags=periodic -count=1 ./cmd/kubectl-5spot/internal/browser/
 	PICTURES="$(CURDIR)/docs/images" $(GO) test -tags=extended -count=1 -run FleetDashboard ./test/alerts/
 
 .PHONY: time-zones

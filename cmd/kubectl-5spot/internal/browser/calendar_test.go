@@ -16,9 +16,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package calendar_test opens the output of `kubectl 5spot preview` and `status` in a browser and tests its rendering,
+// Package browser_test opens the output of `kubectl 5spot preview` and `status` in a browser and tests its rendering,
 // screen reader support and keyboard navigation.
-package calendar_test
+package browser_test
 
 import (
 	"bytes"

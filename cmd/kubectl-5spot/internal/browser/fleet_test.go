@@ -16,7 +16,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package calendar_test
+package browser_test
 
 import (
 	"fmt"
