@@ -83,7 +83,15 @@ func (r *groupResolver) expand(ctx context.Context, s Selection, refs []Ref) ([]
 		}
 		expanded = append(expanded, schedules...)
 	}
-	return distinct.Values(expanded), nil
+	return withoutRepetitions(expanded), nil
+}
+
+// withoutRepetitions keeps one reference to each object. A name without a type is that of a ScheduledMachine if one exists.
+func withoutRepetitions(refs []Ref) []Ref {
+	all := sets.New(refs...)
+	return slices.DeleteFunc(distinct.Values(refs), func(ref Ref) bool {
+		return ref.Kind.Empty() && all.Has(Ref{Kind: kinds.ScheduledMachine, Namespace: ref.Namespace, Name: ref.Name})
+	})
 }
 
 // noSchedules returns the error for a group that has no schedules.

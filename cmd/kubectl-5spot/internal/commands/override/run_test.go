@@ -129,6 +129,15 @@ func TestResumeKnowsItsOwnEarlierChangeOnlyIfThatSucceeded(t *testing.T) {
 	g.Expect(out).To(ContainSubstring("sm/desk: the referenced SharedSchedule still has an override"))
 }
 
+func TestStopChangesAnObjectOnceIfItIsNamedWithAndWithoutItsType(t *testing.T) {
+	g := NewWithT(t)
+	f, desk := plugintest.SleepingCluster()
+	plugintest.LogInToFleet(t, f)
+	out, err := plugin.Execute(t, "stop", desk.Name, "sm/"+desk.Name, "--for", "1h")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(strings.Count(out, "sm/"+desk.Name+": ")).To(Equal(1), out)
+}
+
 func TestResumeKeepsAReclaimThatFollowsItsRead(t *testing.T) {
 	f, desk := plugintest.SleepingCluster()
 	f.Start(desk, time.Hour)
