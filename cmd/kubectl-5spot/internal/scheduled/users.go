@@ -45,7 +45,7 @@ func FindUsers(ctx context.Context, management live.Reader, shared client.Object
 			incomplete = cmp.Or(incomplete, errors.New("you may not list objects in other namespaces"))
 			objects, err = management.List(ctx, kind, shared.Namespace, labels.Everything())
 		}
-		if err != nil && !meta.IsNoMatchError(err) { // Older provider versions have no ScheduledPool CRD.
+		if err != nil && !meta.IsNoMatchError(err) { // A missing CRD stops only its own feature.
 			incomplete = err
 		}
 		for _, o := range objects {

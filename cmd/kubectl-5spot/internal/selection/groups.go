@@ -130,7 +130,7 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group Ref) ([]Ref, erro
 
 	for _, p := range pools {
 		schedules, err := r.management.SchedulesOf(ctx, p)
-		if err != nil && !meta.IsNoMatchError(err) { // Older provider versions have no ScheduledPool CRD.
+		if err != nil && !meta.IsNoMatchError(err) { // A missing CRD stops only its own feature.
 			return nil, err
 		}
 		if r.pauses && HasOwnPause(p, schedules) {
