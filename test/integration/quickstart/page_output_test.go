@@ -41,8 +41,8 @@ func followExample(pageName, heading string) {
 
 	for _, command := range section.Commands {
 		pattern := strings.ReplaceAll(command.Pattern(), `[\s\S]*?`, `.*`)
-		// If the test runs during the window, start prints one more line.
-		pattern = strings.Replace(pattern, `from\s+now\s+.*`, `from\s+now\s+.*(\n  The override lasts 1h, .*)?`, 1)
+		// If the test runs during the window, start prints one more line. The progress of --wait depends on the timing.
+		pattern = strings.Replace(pattern, `from\s+now\s+.*`, `from\s+now\s+.*(\n  The override lasts 1h, .*)?(\n  Waiting for .*)*`, 1)
 		enter(command.Line, `^\s*`+pattern+`\s*$`)
 	}
 }

@@ -61,7 +61,7 @@ func Wait(ctx context.Context, w io.Writer, deadline time.Time, attempt func() (
 
 		isNews := !isFirst && text != reported
 		if isNews && (len(pending) == 1 || time.Now().After(nextList)) {
-			fmt.Fprintln(w, printable.Text(text))
+			fmt.Fprintln(w, text)
 			reported = text
 			nextList = time.Now().Add(reportInterval)
 		}
@@ -74,13 +74,17 @@ func Wait(ctx context.Context, w io.Writer, deadline time.Time, attempt func() (
 	}
 }
 
+// describePending gives each awaited object one line.
 func describePending(pending []string) string {
 	const prefix = "  Waiting for "
-	text := prefix + strings.Join(pending[:min(len(pending), maxReported)], "\n"+prefix)
-	if len(pending) > maxReported {
-		text += fmt.Sprintf("\n%s%d more", prefix, len(pending)-maxReported)
+	var lines []string
+	for _, awaited := range pending[:min(len(pending), maxReported)] {
+		lines = append(lines, prefix+printable.Line(awaited))
 	}
-	return text
+	if len(pending) > maxReported {
+		lines = append(lines, fmt.Sprintf("%s%d more", prefix, len(pending)-maxReported))
+	}
+	return strings.Join(lines, "\n")
 }
 
 // WaitForEach is like [Wait] for objects that succeed or fail on their own, and returns the error of each. check gets a
