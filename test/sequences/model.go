@@ -39,7 +39,6 @@ import (
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // modelName is the name of the model's Cluster and pool.
@@ -111,7 +110,8 @@ func (m *model) restartManager() {
 	}
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode, ListNodes: workloadtest.UnknownNodes{}.List,
+		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
+		ListNodes:   func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nil, true }, // No Node outlives its Machine.
 		AwaitsNodes: func(client.ObjectKey) bool { return false },
 	}
 }
