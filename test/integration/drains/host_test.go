@@ -57,10 +57,14 @@ func (h host) pods(name string, count int) (pods []*corev1.Pod) {
 	return pods
 }
 
+// A drain evicts one Pod after the other, in the order of their names. An attempt ends after a few seconds, and the next
+// one starts with the first Pod again. The Pods that must be evicted therefore come before all protected ones.
+const leavingPods, slowJob = "app", "batch"
+
 // addUsualPods adds Pods that no drain loses: four that leave at once, a finished one, and a DaemonSet's.
 func (h host) addUsualPods() {
 	GinkgoHelper()
-	for _, pod := range h.pods("web", 4) {
+	for _, pod := range h.pods(leavingPods, 4) {
 		expectations.RunPod(ctx, workload.Client, pod)
 	}
 	setPhase(expectations.RunPod(ctx, workload.Client, h.pod("finished")), corev1.PodSucceeded)
@@ -72,7 +76,7 @@ func (h host) addUsualPods() {
 // addSlowJob adds a Pod that keeps running after its eviction, until finishSlowJob.
 func (h host) addSlowJob() {
 	GinkgoHelper()
-	job := h.pod("training")
+	job := h.pod(slowJob)
 	job.Labels = map[string]string{simulated.KeepPodLabel: ""}
 	job.Spec.TerminationGracePeriodSeconds = new(int64(3600))
 	expectations.RunPod(ctx, workload.Client, job)
@@ -80,7 +84,7 @@ func (h host) addSlowJob() {
 
 func (h host) finishSlowJob() {
 	GinkgoHelper()
-	job := h.pod("training")
+	job := h.pod(slowJob)
 	expectations.Edit(ctx, workload.Client, job, func(job *corev1.Pod) { delete(job.Labels, simulated.KeepPodLabel) })
 	Eventually(expectations.Gone(ctx, workload.Client, job)).Should(BeTrue())
 }

@@ -72,9 +72,9 @@ var closings = []closing{{
 	name: "one-budget", description: "with six Pods under one budget", volumeTimeout: longTimeout, lostPods: 6,
 	prepare: func(h host) { expectations.BlockDrain(ctx, workload.Client, h.pods("database", 6)...) },
 }, {
-	name: "full", description: "with more names than the status has room for", volumeTimeout: longTimeout, lostPods: 30,
+	name: "full", description: "with more names than the status has room for", volumeTimeout: longTimeout, lostPods: 18,
 	prepare: func(h host) {
-		expectations.BlockDrain(ctx, workload.Client, h.pods(strings.Repeat("long-", 25), 30)...)
+		expectations.BlockDrain(ctx, workload.Client, h.pods(strings.Repeat("long-", 45), 18)...)
 	},
 }, {
 	name: "two-budgets", description: "with a Pod under two budgets", volumeTimeout: longTimeout, lostPods: 1,
@@ -173,9 +173,7 @@ func expectReport(h host, sm *v1alpha1.ScheduledMachine, lost []string, losesVol
 		inStatus, omitted := listedPods(message)
 		Expect(lost).To(ContainElements(inStatus))
 		Expect(len(inStatus) + omitted).To(Equal(len(lost)))
-		if len(lost) < 10 {
-			Expect(omitted).To(BeZero(), message)
-		}
+		Expect(omitted > 0).To(Equal(len(lost) >= 10), "whether the message omits a Pod: %s", message)
 	}
 }
 
