@@ -139,9 +139,9 @@ func (w costWorkload) measureDay(ctx context.Context, n int) (_ []row, err error
 
 func (w costWorkload) profileName(n int, phase string) string {
 	if w.start == 0 {
-		return fmt.Sprintf("%d-hosts-%s", n, phase)
+		return fmt.Sprintf("%d-%s-%s", n, w.name, phase)
 	}
-	return fmt.Sprintf("%d-hosts-of-%s-%s", n, w.start, phase)
+	return fmt.Sprintf("%d-%s-of-%s-%s", n, w.name, w.start, phase)
 }
 
 func phaseRows(name string, c cost, machines int, sample string) []row {

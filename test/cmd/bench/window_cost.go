@@ -28,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/ports"
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
@@ -37,15 +38,16 @@ const restTime = 10 * time.Second
 
 // costWorkload is a number of Machines that follow one SharedSchedule and share their templates.
 type costWorkload struct {
-	unit   string
-	create func(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) error
+	// name is used in the names of profiles, and unit in the results.
+	name, unit string
+	create     func(ctx context.Context, env *environment.Environment, n int, hours v1alpha1.Schedule) error
 	// start is how long a host needs until its Node is Ready.
 	start time.Duration
 }
 
 var (
-	asScheduledMachines = costWorkload{unit: "ScheduledMachines", create: createHosts}
-	asOnePool           = costWorkload{unit: "Machines in one pool", create: createOnePool}
+	asScheduledMachines = costWorkload{name: "hosts", unit: "ScheduledMachines", create: createHosts}
+	asOnePool           = costWorkload{name: "pool", unit: "Machines in one pool", create: createOnePool}
 )
 
 // notReadyTime returns the last part of a start, in which the Node has joined but is not Ready.
@@ -105,7 +107,14 @@ func (w costWorkload) setUp(ctx context.Context, env *environment.Environment, n
 
 // measureWindow opens and closes one window by editing the SharedSchedule.
 func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err error) {
-	env, manager, err := startFleet(ctx, environment.Options{})
+	reserved, err := ports.ReserveN(1)
+	if err != nil {
+		return nil, err
+	}
+	defer func() { err = errors.Join(err, ports.Release(reserved...)) }()
+	profiler := reserved[0].Address()
+
+	env, manager, err := startFleetWith(ctx, environment.Options{}, "--profiler-address="+profiler)
 	if err != nil {
 		return nil, err
 	}
@@ -114,19 +123,21 @@ func (w costWorkload) measureWindow(ctx context.Context, n int) (_ []row, err er
 	if err != nil {
 		return nil, err
 	}
-	transition := func(hours v1alpha1.Schedule, machines int) (cost, error) {
-		return measureCost(env, workload, manager, func() error {
+	transition := func(phase string, hours v1alpha1.Schedule, machines int) (cost, error) {
+		saveProfiles := startProfiles(ctx, profiler, w.profileName(n, phase))
+		c, err := measureCost(env, workload, manager, func() error {
 			if err := environment.Edit(ctx, env.Client, shared, func(s *v1alpha1.SharedSchedule) { s.Spec = hours }); err != nil {
 				return err
 			}
 			return w.untilTransitionEnds(ctx, env, machines)
 		})
+		return c, errors.Join(err, saveProfiles())
 	}
-	opening, err := transition(environment.AlwaysOpen(), n)
+	opening, err := transition("opening", environment.AlwaysOpen(), n)
 	if err != nil {
 		return nil, err
 	}
-	closing, err := transition(environment.NeverOpen(), 0)
+	closing, err := transition("closing", environment.NeverOpen(), 0)
 	if err != nil {
 		return nil, err
 	}
