@@ -117,8 +117,7 @@ func enqueueAfter(q queue, name types.NamespacedName, priority int, delay time.D
 // updates. When an object is deleted, the ScheduledMachine with the same name is enqueued regardless of
 // ownership, because it may be waiting for the name to become free.
 //
-// An update that is only progress waits for minProgressDelay, or for as long as the status of the owner waits for more
-// progress, up to maxProgressDelay.
+// An event that is only progress waits, see [Reconciler.enqueueProgress].
 func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	owner := func(o client.Object) (name string) {
 		i := slices.IndexFunc(o.GetOwnerReferences(), state.IsScheduledMachine)
@@ -140,13 +139,11 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 	}
 	return handler.Funcs{
 		CreateFunc: func(_ context.Context, e event.CreateEvent, q queue) { enqueue(owner(e.Object), e.Object, q) },
-		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q queue) {
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
 			oldOwner, newOwner := owner(e.ObjectOld), owner(e.ObjectNew)
 			keepsOwner := newOwner != "" && oldOwner == newOwner
-			if keepsOwner && isOnlyProgress(e.ObjectOld, e.ObjectNew) {
-				key := types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner}
-				delay := min(r.progress.Remaining(key, time.Now()), maxProgressDelay)
-				enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, delay))
+			if keepsOwner && (isOnlyProgress(e.ObjectOld, e.ObjectNew) || r.goesWithMachine(ctx, e.ObjectNew)) {
+				r.enqueueProgress(q, types.NamespacedName{Namespace: e.ObjectNew.GetNamespace(), Name: newOwner})
 				return
 			}
 			enqueue(newOwner, e.ObjectNew, q)
@@ -154,10 +151,32 @@ func (r *Reconciler) enqueueOwner() handler.EventHandler {
 				enqueue(oldOwner, e.ObjectOld, q)
 			}
 		},
-		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q queue) {
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
+			if r.goesWithMachine(ctx, e.Object) {
+				r.enqueueProgress(q, client.ObjectKeyFromObject(e.Object))
+				return
+			}
 			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.Object)})
 		},
 	}
+}
+
+// enqueueProgress enqueues a ScheduledMachine after minProgressDelay, or when its status stops waiting for more progress,
+// up to maxProgressDelay.
+func (r *Reconciler) enqueueProgress(q queue, key types.NamespacedName) {
+	delay := min(r.progress.Remaining(key, time.Now()), maxProgressDelay)
+	enqueueAfter(q, key, handler.LowPriority, max(minProgressDelay, delay))
+}
+
+// goesWithMachine reports whether an object is the bootstrap or infrastructure object of a terminating Machine. Cluster
+// API deletes that Machine last, so no action depends on the events of such an object.
+func (r *Reconciler) goesWithMachine(ctx context.Context, o client.Object) bool {
+	if _, isMachine := o.(*clusterv1.Machine); isMachine {
+		return false
+	}
+	machine := &clusterv1.Machine{}
+	err := r.Client.Get(ctx, client.ObjectKeyFromObject(o), machine, client.UnsafeDisableDeepCopy)
+	return err == nil && state.IsDeleting(machine)
 }
 
 // isOnlyProgress reports whether an update of a Machine or of its objects calls for no action, and is no result or failure.
@@ -183,9 +202,10 @@ type machineResults struct {
 }
 
 func resultsOf(machine *clusterv1.Machine) machineResults {
+	stays := !state.IsDeleting(machine) // No status reports the readiness of a terminating Machine.
 	return machineResults{
-		isReady:              conditions.IsTrue(machine, clusterv1.MachineReadyCondition),
-		isReadyExceptForNode: capi.IsReadyExceptForNode(machine),
+		isReady:              stays && conditions.IsTrue(machine, clusterv1.MachineReadyCondition),
+		isReadyExceptForNode: stays && capi.IsReadyExceptForNode(machine),
 		needsReplacement:     collections.IsUnhealthyAndOwnerRemediated(machine),
 		failure:              stuck.TerminalFailure(machine),
 		providerID:           machine.Spec.ProviderID,

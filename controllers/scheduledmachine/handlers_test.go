@@ -22,9 +22,11 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -93,6 +95,8 @@ func (q *delayRecorder) AddWithOpts(o priorityqueue.AddOpts, _ ...reconcile.Requ
 	q.delays = append(q.delays, o.After)
 }
 
+func (q *delayRecorder) Add(reconcile.Request) { q.delays = append(q.delays, 0) }
+
 func TestEnqueueOwnerDelaysProgressButNotADeletion(t *testing.T) {
 	before := NewSnapshot(schedule.On, Running).Machine
 	progressed := before.DeepCopy()
@@ -105,6 +109,32 @@ func TestEnqueueOwnerDelaysProgressButNotADeletion(t *testing.T) {
 		(&Reconciler{}).enqueueOwner().Update(t.Context(), event.UpdateEvent{ObjectOld: before, ObjectNew: after}, q)
 	}
 	NewWithT(t).Expect(q.delays).To(Equal([]time.Duration{time.Second, 0}))
+}
+
+func TestEnqueueOwnerDelaysTheStepsOfADeletionButNotItsEnd(t *testing.T) {
+	g := NewWithT(t)
+	ready := NewSnapshot(schedule.Off, Running).Machine
+	ready.DeletionTimestamp = new(metav1.Now())
+	ready.Finalizers = []string{clusterv1.MachineFinalizer}
+	conditions.Set(ready, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
+	machine := ready.DeepCopy()
+	conditions.Set(machine, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionFalse})
+	deletedHost := &metav1.PartialObjectMetadata{ObjectMeta: machine.ObjectMeta}
+	host := deletedHost.DeepCopy()
+	host.DeletionTimestamp = nil
+
+	scheme := runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	q := &delayRecorder{}
+	enqueue := (&Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(machine).Build()}).enqueueOwner()
+	enqueue.Update(t.Context(), event.UpdateEvent{ObjectOld: ready, ObjectNew: machine}, q)
+	enqueue.Update(t.Context(), event.UpdateEvent{ObjectOld: host, ObjectNew: deletedHost}, q)
+	enqueue.Delete(t.Context(), event.DeleteEvent{Object: deletedHost}, q)
+	enqueue.Delete(t.Context(), event.DeleteEvent{Object: machine}, q)
+
+	withoutMachine := (&Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).Build()}).enqueueOwner()
+	withoutMachine.Delete(t.Context(), event.DeleteEvent{Object: deletedHost}, q)
+	g.Expect(q.delays).To(Equal([]time.Duration{time.Second, time.Second, time.Second, 0, 0}))
 }
 
 func TestIgnoreResyncPassesEachRealUpdate(t *testing.T) {
