@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -67,7 +68,7 @@ func (r *Reconciler) initialTaintsOf(ctx context.Context, machine *clusterv1.Mac
 		return initial.RecordedOn(machine), nil
 	}
 
-	p, found, err := pool.OfMember(ctx, r.Client, machine)
+	p, found, err := pool.OfMember(ctx, r.Client, machine, client.UnsafeDisableDeepCopy)
 	if !found {
 		return nil, availability.Ignore(err)
 	}
@@ -88,10 +89,10 @@ func (r *Reconciler) isPaused(ctx context.Context, machine *clusterv1.Machine) (
 // haveDeclaredTaints reports whether the Node of any of the Machines gets declared taints. The controllers that apply them
 // connect to the Cluster too.
 func (r *Reconciler) haveDeclaredTaints(ctx context.Context, machines []clusterv1.Machine) (bool, error) {
-	isManaged := func(m clusterv1.Machine) bool {
-		return metav1.HasAnnotation(m.ObjectMeta, v1alpha1.InitialTaintsAnnotation) || conditions.Has(&m, v1alpha1.NodeTaintedCondition)
+	isManaged := func(m *clusterv1.Machine) bool {
+		return metav1.HasAnnotation(m.ObjectMeta, v1alpha1.InitialTaintsAnnotation) || conditions.Has(m, v1alpha1.NodeTaintedCondition)
 	}
-	if slices.ContainsFunc(machines, isManaged) {
+	if object.AnyItem(machines, isManaged) {
 		return true, nil
 	}
 

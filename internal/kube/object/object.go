@@ -54,6 +54,16 @@ func ItemsOf(list client.ObjectList) (items []client.Object) {
 	return items
 }
 
+// AnyItem is like slices.ContainsFunc, but does not copy the items, which can have more than a kilobyte each.
+func AnyItem[T any](items []T, matches func(*T) bool) bool {
+	for i := range items {
+		if matches(&items[i]) {
+			return true
+		}
+	}
+	return false
+}
+
 // Selects reports whether a selector is set and valid, and matches the labels of an object.
 func Selects(selector *metav1.LabelSelector, o metav1.Object) bool {
 	parsed, err := metav1.LabelSelectorAsSelector(selector)
