@@ -29,10 +29,12 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -63,10 +65,13 @@ type Reconciler struct {
 
 	// states holds a *clusterState for each Cluster that has starting Nodes.
 	states sync.Map
+	// settled holds the key of each Cluster whose last reconcile has read the Nodes, and found none that may still get the hold.
+	settled sync.Map
 }
 
 // Reconcile takes the next step for each starting Node of a Cluster.
 func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Result, error) {
+	r.settled.Delete(req.NamespacedName) // This comes before the reads, so that no later change of a Machine is missed.
 	cluster := &clusterv1.Cluster{}
 	err := r.Client.Get(ctx, req.NamespacedName, cluster, client.UnsafeDisableDeepCopy)
 	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() {
@@ -93,6 +98,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	now := r.Clock.Now()
 	starting := slices.DeleteFunc(all, func(node corev1.Node) bool { return !mayNeedStep(&node, now) })
+	if !object.AnyItem(starting, mayGetHold) {
+		r.settled.Store(req.NamespacedName, true)
+	}
 	if len(starting) == 0 {
 		r.states.Delete(req.NamespacedName)
 		return ctrl.Result{}, nil
@@ -117,10 +125,14 @@ func (r *Reconciler) reconcileNodes(ctx context.Context, req ctrl.Request, s sco
 	maxAge := maxReadAge(nodes, now)
 	if state.reads == nil || now.Sub(state.reads.startedAt) >= maxAge {
 		state.reads = newReads(r.Nodes.Clusters, req.NamespacedName, now)
+		state.waiting = map[types.UID]string{}
 	}
 
 	var errs []error
 	for i := range nodes {
+		if state.isWaiting(&nodes[i]) {
+			continue
+		}
 		result := r.Nodes.Do(ctx, req, s.cluster, func(ctx context.Context) error { return r.reconcileNode(ctx, s, state, nodes[i].Name) })
 		errs = append(errs, result.Err)
 		if result.Outcome == workload.Unreachable {
@@ -158,9 +170,16 @@ func (r *Reconciler) reconcileNode(ctx context.Context, s scope, state *clusterS
 		return nil
 	}
 
-	next := decide(found)
-	if err != nil || next == stay {
+	if err != nil {
 		return err
+	}
+
+	next := decide(found)
+	if next == stay {
+		if isHeld && !util.IsNodeReady(node) {
+			state.markWaiting(node)
+		}
+		return nil
 	}
 
 	var isWritten bool

@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -248,6 +249,27 @@ func TestReconcileReleasesANodeOnceItWillGetNoTaint(t *testing.T) {
 	}
 }
 
+func TestReconcileChecksAWaitingNodeWhenItChangesOrAtTheNextPoll(t *testing.T) {
+	for name, cause := range map[string]func(*fixture){
+		"the Node becomes Ready": func(f *fixture) { f.setReady("a") },
+		"the poll is due":        func(f *fixture) { f.advance(pollInterval) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			machine := f.addMachine("a")
+			f.register("a")
+			for range 2 {
+				f.Expect(f.stateAfter(0)).To(Equal("held"))
+			}
+
+			f.Expect(f.management.Delete(f.ctx, machine)).To(Succeed())
+			f.Expect(f.stateAfter(0)).To(Equal("held"))
+			cause(f)
+			f.Expect(f.stateAfter(0)).To(Equal("free"))
+		})
+	}
+}
+
 func TestReconcileReplacesTheHoldWithAethersTaint(t *testing.T) {
 	f := newFixture(t)
 	f.installAether()
@@ -282,4 +304,24 @@ func TestReconcileSharesItsReadsAmongNodesAndStopsReadingOnceTheyRun(t *testing.
 	}
 	f.Expect(f.reconcile()).To(BeZero())
 	f.Expect(f.reads).To(Equal(2))
+}
+
+func TestMachineEventsAreSkippedOnlyWhileNoNodeCanGetTheHold(t *testing.T) {
+	f := newFixture(t)
+	machine := f.addMachine("a", func(m *clusterv1.Machine) { m.Spec.ClusterName = clusterKey.Name })
+	linked := machine.DeepCopy()
+	linked.Spec.ProviderID = "host://b"
+	isAccepted := func() bool {
+		return f.reconciler.machineEvents().Update(event.UpdateEvent{ObjectOld: machine, ObjectNew: linked})
+	}
+	f.Expect(isAccepted()).To(BeTrue(), "before the Nodes were read")
+
+	f.register("a")
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(isAccepted()).To(BeFalse())
+
+	f.register("b")
+	f.Expect(f.reconcile()).Error().NotTo(HaveOccurred())
+	f.Expect(isAccepted()).To(BeTrue(), "Node b has no Machine yet")
 }

@@ -154,6 +154,11 @@ func mayNeedStep(node *corev1.Node, now time.Time) bool {
 	}
 }
 
+// mayGetHold reports whether a starting Node has neither the automatic hold nor its declared taints.
+func mayGetHold(node *corev1.Node) bool {
+	return !taints.IsHeldAutomatically(node) && !taints.WasApplied(node)
+}
+
 // isGated reports whether a NodeGate has tainted the Node.
 func isGated(node *corev1.Node) bool {
 	return slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return gate.IsTaintOfNodeGate(node, t) })

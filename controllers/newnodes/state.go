@@ -39,7 +39,9 @@ const (
 // Cluster uses it.
 type clusterState struct {
 	reads *reads
-	nodes map[types.UID]nodeState
+	// waiting holds the resourceVersion of each held Node that was not Ready and needed no step. It is reset with reads.
+	waiting map[types.UID]string
+	nodes   map[types.UID]nodeState
 }
 
 type nodeState struct {
@@ -85,6 +87,18 @@ func (c *clusterState) markOutdated(node *corev1.Node) {
 
 func (c *clusterState) isOutdated(node *corev1.Node) bool {
 	return c.nodes[node.UID].outdatedVersion == node.ResourceVersion
+}
+
+// markWaiting notes that a held Node is not Ready, and needs no step.
+func (c *clusterState) markWaiting(node *corev1.Node) {
+	c.waiting[node.UID] = node.ResourceVersion
+}
+
+// isWaiting reports whether a Node can be left to its own next event or to the next poll. Otherwise, the event of each
+// starting Node would cost a check of all others. The Node accepts no ordinary Pod yet, so a late release delays none.
+func (c *clusterState) isWaiting(node *corev1.Node) bool {
+	version, found := c.waiting[node.UID]
+	return found && version == node.ResourceVersion
 }
 
 // maxReadAge returns how long the Nodes may share their reads.

@@ -64,7 +64,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 		Named(ControllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or(index.ClusterLifecycle(), predicate.LabelChangedPredicate{}))).
-		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(ofMachine), builder.WithPredicates(predicate.Funcs{UpdateFunc: machineChanged})).
+		Watches(&clusterv1.Machine{}, handler.EnqueueRequestsFromMapFunc(ofMachine), builder.WithPredicates(r.machineEvents())).
 		Watches(&clusterv1.MachineDeployment{}, handler.EnqueueRequestsFromMapFunc(ofPool), recordChanged).
 		Watches(&clusterv1.MachinePool{}, handler.EnqueueRequestsFromMapFunc(ofPool), recordChanged).
 		// An AetherInstallation has the name of its Cluster.
@@ -81,12 +81,26 @@ func initialTaintsChanged(e event.UpdateEvent) bool {
 	return e.ObjectOld.GetAnnotations()[v1alpha1.InitialTaintsAnnotation] != e.ObjectNew.GetAnnotations()[v1alpha1.InitialTaintsAnnotation]
 }
 
-// machineChanged accepts the updates that can link a Machine to a Node, or give it taints.
-func machineChanged(e event.UpdateEvent) bool {
+// machineEvents accepts the events of a Machine that cannot wait. In a settled Cluster, a change can only end a hold, and
+// held Nodes are polled. A new Node has its own event. The creation of a Machine opens the connection to its Cluster.
+func (r *Reconciler) machineEvents() predicate.Funcs {
+	isSettled := func(o client.Object) bool {
+		_, found := r.settled.Load(client.ObjectKey{Namespace: o.GetNamespace(), Name: o.(*clusterv1.Machine).Spec.ClusterName})
+		return found
+	}
+	return predicate.Funcs{
+		UpdateFunc: func(e event.UpdateEvent) bool {
+			return initialTaintsChanged(e) || (linkChanged(e) && !isSettled(e.ObjectNew))
+		},
+		DeleteFunc: func(e event.DeleteEvent) bool { return !isSettled(e.Object) },
+	}
+}
+
+// linkChanged accepts the updates that can link a Machine to a Node.
+func linkChanged(e event.UpdateEvent) bool {
 	before := e.ObjectOld.(*clusterv1.Machine)
 	after := e.ObjectNew.(*clusterv1.Machine)
-	return initialTaintsChanged(e) ||
-		before.Spec.ProviderID != after.Spec.ProviderID ||
+	return before.Spec.ProviderID != after.Spec.ProviderID ||
 		before.Status.NodeRef != after.Status.NodeRef ||
 		!slices.Equal(before.Status.Addresses, after.Status.Addresses)
 }
