@@ -105,8 +105,8 @@ type Reconciler struct {
 	nodeIndexes memo.Cache[client.ObjectKey, leftbehind.PoolIndex]
 	// observers holds a [report.Observer] for each ScheduledPool.
 	observers sync.Map
-	// measuredAt holds the time at which the pools of each ScheduledPool were last read.
-	measuredAt sync.Map
+	// restEnds holds the time at which the pools of each ScheduledPool may be read again.
+	restEnds sync.Map
 	// startTimers holds a [report.StartTimer] for each ScheduledPool with startEarly set to auto.
 	startTimers sync.Map
 }
@@ -157,7 +157,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err := r.Client.Get(ctx, req.NamespacedName, sp); err != nil || !index.Ours(sp, r.WatchFilterValue) || !sp.DeletionTimestamp.IsZero() {
 		r.progress.Forget(req.NamespacedName)
 		r.observers.Delete(req.NamespacedName)
-		r.measuredAt.Delete(req.NamespacedName)
+		r.restEnds.Delete(req.NamespacedName)
 		r.startTimers.Delete(req.NamespacedName)
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
@@ -179,6 +179,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	r.restEnds.Store(req.NamespacedName, time.Now().Add(restAfter(seen.Count())))
 
 	stop, err := status.Paused(ctx, r.Client, seen.Cluster, sp)
 	if err != nil {

@@ -22,7 +22,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -45,24 +44,33 @@ import (
 // can match thousands of Machines, and each reconcile reads all of them.
 const batchDelay = 500 * time.Millisecond
 
-// A ScheduledPool with at least manyPools pools waits restPerPool for each of them between two reconciles. Both a
-// reconcile and a transition take longer with more pools, so a fixed interval would make the cost quadratic.
-const manyPools, restPerPool = 20, 10 * time.Millisecond
+// A large ScheduledPool rests between two reconciles. Both a reconcile and a transition take longer with more pools or
+// hosts, so a fixed interval would make the cost quadratic.
+const (
+	restPerPool = 10 * time.Millisecond
+	restPerHost = 5 * time.Millisecond
+	// maxRestForHosts is short, because a reconcile also keeps Pods off the Nodes that have no Machine.
+	maxRestForHosts = time.Second
+	// minRest is the shortest rest that is worth a requeue.
+	minRest = 200 * time.Millisecond
+)
+
+// restAfter returns how long a ScheduledPool rests after a reconcile that has read these numbers of pools and hosts.
+func restAfter(pools, hosts int) time.Duration {
+	rest := max(time.Duration(pools)*restPerPool, min(time.Duration(hosts)*restPerHost, maxRestForHosts))
+	if rest < minRest {
+		return 0
+	}
+	return rest
+}
 
 // remainingRest returns how long a reconcile should be postponed. An edit does not wait.
 func (r *Reconciler) remainingRest(sp *v1alpha1.ScheduledPool, now time.Time) time.Duration {
-	key := client.ObjectKeyFromObject(sp)
-	pools := ptr.Deref(sp.Status.Pools, 0)
-	last, found := r.measuredAt.Load(key)
-	if found && pools >= manyPools && sp.Status.ObservedGeneration == sp.Generation {
-		remaining := time.Duration(pools)*restPerPool - now.Sub(last.(time.Time))
-		if remaining > 0 {
-			return remaining
-		}
+	end, found := r.restEnds.Load(client.ObjectKeyFromObject(sp))
+	if !found || sp.Status.ObservedGeneration != sp.Generation {
+		return 0
 	}
-
-	r.measuredAt.Store(key, now)
-	return 0
+	return max(end.(time.Time).Sub(now), 0)
 }
 
 var connectionChanged predicate.Predicate = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
@@ -110,7 +118,7 @@ func (r *Reconciler) schedulesOfPool(ctx context.Context, o client.Object) ([]*v
 
 // schedulesOfMember returns the ScheduledPools that match the pool of a Machine or MachineSet.
 func (r *Reconciler) schedulesOfMember(ctx context.Context, member client.Object) ([]*v1alpha1.ScheduledPool, error) {
-	p, found, err := pool.OfMember(ctx, r.Client, member)
+	p, found, err := pool.OfMember(ctx, r.Client, member, client.UnsafeDisableDeepCopy)
 	if !found {
 		return nil, err
 	}

@@ -21,21 +21,34 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestRemainingRestGrowsWithTheNumberOfPoolsAndIsZeroAfterASpecChange(t *testing.T) {
+func TestRestGrowsWithTheNumberOfPoolsAndHosts(t *testing.T) {
+	for _, row := range []struct {
+		pools, hosts int
+		want         time.Duration
+	}{
+		{19, 39, 0},
+		{100, 0, time.Second},
+		{1000, 5000, 10 * time.Second},
+		{1, 100, 500 * time.Millisecond},
+		{1, 5000, time.Second},
+	} {
+		NewWithT(t).Expect(restAfter(row.pools, row.hosts)).To(Equal(row.want), "%+v", row)
+	}
+}
+
+func TestRemainingRestIsZeroAfterASpecChange(t *testing.T) {
 	g := NewWithT(t)
 	sp := &v1alpha1.ScheduledPool{}
 	now := time.Date(2026, 12, 21, 8, 0, 0, 0, time.UTC)
 	r := &Reconciler{}
-	r.remainingRest(sp, now)
-	for pools, want := range map[int32]time.Duration{19: 0, 100: time.Second, 1000: 10 * time.Second} {
-		sp.Status.Pools = &pools
-		g.Expect(r.remainingRest(sp, now)).To(Equal(want))
-	}
-	sp.Status.Pools = new(int32(1000))
+	r.restEnds.Store(client.ObjectKeyFromObject(sp), now.Add(time.Second))
+	g.Expect(r.remainingRest(sp, now)).To(Equal(time.Second))
+	g.Expect(r.remainingRest(sp, now.Add(time.Minute))).To(BeZero())
 	sp.Generation++
 	g.Expect(r.remainingRest(sp, now)).To(BeZero())
 }

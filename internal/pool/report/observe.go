@@ -70,6 +70,14 @@ type Observation struct {
 	stopping *stoppingNodes
 }
 
+// Count returns the number of observed pools, and of their hosts.
+func (o Observation) Count() (pools, hosts int) {
+	for i := range o.pools {
+		hosts += int(o.pools[i].Hosts)
+	}
+	return len(o.pools), hosts
+}
+
 // observedPool is a pool with all of its schedules, which can include other ScheduledPools.
 type observedPool struct {
 	pool.Pool
