@@ -55,7 +55,7 @@ func (progress *Progress) findShortfall(ctx context.Context, c client.Reader, p 
 	}
 
 	progress.suspects.starting = oldestWithoutHost(p, machines)
-	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", p.ReadyReplicas(), p.Replicas())
+	progress.suspects.count = fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas())
 	progress.suspects.cause = cmp.Or(obstacle, unreadyMachine(machines), unreadyMachinePool(p))
 	progress.Shortfall = progress.suspects.describe()
 	// Every new Cluster waits for its control plane. The deadline of the Nodes reports a wait that does not end.

@@ -21,7 +21,9 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 )
 
 func TestUnreadyMachineGivesTheRemedyForADeletedNode(t *testing.T) {
@@ -38,4 +40,17 @@ func TestDescribeObstaclePrefersAMissingTemplateToANewControlPlane(t *testing.T)
 		start + `KubeadmControlPlane default/a is provisioning ("ControlPlaneIsStable" preflight check failed)`,
 		start + "VSphereMachineTemplate does not exist",
 	})).To(Equal("Scaling up from 0 to 2 replicas: Blocked because VSphereMachineTemplate does not exist. Create the template, or correct the reference in the pool"))
+}
+
+func TestShortfallCountsTheReadyMachinesWhileThePoolsStatusLags(t *testing.T) {
+	md := &clusterv1.MachineDeployment{Spec: clusterv1.MachineDeploymentSpec{Replicas: new(int32(3))}}
+	machines := make([]clusterv1.Machine, 1)
+	machines[0].SetConditions([]metav1.Condition{{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue}})
+	scheme := runtime.NewScheme()
+	g := NewWithT(t)
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+
+	progress, err := Of(md).ProgressOf(t.Context(), fake.NewClientBuilder().WithScheme(scheme).Build(), machines)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(progress.Shortfall).To(HavePrefix("1 of 3 Nodes are Ready"))
 }
