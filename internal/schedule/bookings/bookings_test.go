@@ -208,6 +208,18 @@ func TestOfMachineReturnsOnlyTheBookingsThatNameIt(t *testing.T) {
 	}
 }
 
+func TestOfMachineLeavesOutABookingBeyondTheLimit(t *testing.T) {
+	sm := &v1alpha1.ScheduledMachine{
+		ObjectMeta: metav1.ObjectMeta{Namespace: dev.Namespace, Name: "gpu"},
+		Spec:       v1alpha1.ScheduledMachineSpec{ClusterName: dev.Name},
+	}
+	all := []*v1alpha1.Booking{booking("first", ofMachine("gpu")), booking("last", ofMachine("gpu"), from(time.Hour))}
+	for i := range bookings.Limit - 1 {
+		all = append(all, booking(fmt.Sprintf("job-%04d", i), from(time.Minute)))
+	}
+	NewWithT(t).Expect(bookings.OfMachine(t.Context(), reader{all: all}, sm)).To(WithTransform(names, Equal([]string{"first"})))
+}
+
 func TestValidateNamesTheFieldAndItsProblem(t *testing.T) {
 	const month = 31 * 24 * time.Hour
 	ofPool := func(b *v1alpha1.Booking) { b.Spec.ScheduledPool = "peak" }

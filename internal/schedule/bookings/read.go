@@ -84,10 +84,10 @@ type Set struct {
 // releases. The manager's cache reports a missing permission with another error, which Read returns.
 func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, error) {
 	all, err := list(ctx, c, cluster.Namespace, cluster.Name)
-	if err != nil {
-		return Set{}, err
-	}
+	return newSet(all), err
+}
 
+func newSet(all []*v1alpha1.Booking) Set {
 	slices.SortFunc(all, compareStart)
 	if len(all) > Limit {
 		slices.SortStableFunc(all, func(a, b *v1alpha1.Booking) int { return cmp.Compare(claimOf(a), claimOf(b)) })
@@ -104,7 +104,7 @@ func Read(ctx context.Context, c client.Reader, cluster client.ObjectKey) (Set, 
 			set.BeyondLimit = append(set.BeyondLimit, b)
 		}
 	}
-	return set, nil
+	return set
 }
 
 // claim orders the Bookings of a Cluster that has more than the limit.
@@ -154,11 +154,15 @@ func OfMachine(ctx context.Context, c client.Reader, sm *v1alpha1.ScheduledMachi
 	if err != nil || len(named) == 0 {
 		return nil, err
 	}
-	set, err := Read(ctx, c, client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName})
+
+	all, err := list(ctx, c, sm.Namespace, sm.Spec.ClusterName)
 	if err != nil {
 		return nil, err
 	}
-	return slices.DeleteFunc(set.Accepted, func(b *v1alpha1.Booking) bool { return b.Spec.ScheduledMachine != sm.Name }), nil
+	if len(all) <= Limit { // The other Bookings take no place from these, so they need no validation.
+		return newSet(named).Accepted, nil
+	}
+	return slices.DeleteFunc(newSet(all).Accepted, func(b *v1alpha1.Booking) bool { return b.Spec.ScheduledMachine != sm.Name }), nil
 }
 
 // list returns the Bookings that have an index key. If the reader lacks the index, it lists the whole namespace.

@@ -169,6 +169,9 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, options ...cl
 	return meta.SetList(list, items)
 }
 
+// HasIndex lets package bookings use the index of [pool.Indexed].
+func (*Client) HasIndex(_ client.Object, name string) bool { return name == pool.IndexName }
+
 // PoolIndexKey returns the key by which a request selects objects from the index of [pool.Indexed].
 func PoolIndexKey(options *client.ListOptions) (key string, found bool) {
 	if options.FieldSelector == nil {
