@@ -30,6 +30,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
@@ -44,20 +45,31 @@ var (
 
 const stoppedManager = "A manager is not running, so its schedules are not applied: "
 
-// CheckManager makes the report unhealthy if the leader election Lease has expired or is missing. It reports nothing
-// that the user may not read. c must not answer from lists.
-func (r *Report) CheckManager(ctx context.Context, c client.Reader) {
-	r.Manager = r.describeManager(ctx, c)
+// Manager holds the objects that show whether a manager runs. It is empty as far as the user may not read them.
+type Manager struct {
+	leases []coordinationv1.Lease
+	// deployment is read only if there is no Lease.
+	deployment *appsv1.Deployment
+}
+
+// ReadManager reads the objects for [Report.CheckManager]. c must not answer from lists.
+func ReadManager(ctx context.Context, c client.Reader) Manager {
+	leases, err := readLeases(ctx, c)
+	if err != nil || len(leases) > 0 {
+		return Manager{leases: leases}
+	}
+	deployment, _ := object.Find[appsv1.Deployment](ctx, c, deploymentKey)
+	return Manager{deployment: deployment}
+}
+
+// CheckManager makes the report unhealthy if the leader election Lease has expired or is missing.
+func (r *Report) CheckManager(m Manager) {
+	r.Manager = r.describeManager(m)
 	r.Healthy = r.Healthy && r.Manager == ""
 }
 
-func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
-	leases, err := readLeases(ctx, c)
-	if err != nil {
-		return ""
-	}
-
-	for _, lease := range leases {
+func (r *Report) describeManager(m Manager) string {
+	for _, lease := range m.leases {
 		renewed := ptr.Deref(lease.Spec.RenewTime, metav1.MicroTime(lease.CreationTimestamp)).Time
 		duration := time.Duration(ptr.Deref(lease.Spec.LeaseDurationSeconds, 0)) * time.Second
 		if r.At.Sub(renewed) > duration+diagnosis.Allowance {
@@ -66,7 +78,7 @@ func (r *Report) describeManager(ctx context.Context, c client.Reader) string {
 		}
 	}
 
-	if len(leases) == 0 && r.expectsLease(ctx, c) {
+	if m.deployment != nil && r.expectsLease(m.deployment) {
 		return fmt.Sprintf("%sLease %s does not exist. Check the Pods of Deployment %s", stoppedManager, leaseKey, deploymentKey)
 	}
 	return ""
@@ -88,11 +100,7 @@ func readLeases(ctx context.Context, c client.Reader) ([]coordinationv1.Lease, e
 
 // expectsLease reports whether a manager with leader election has had time to start. A program that embeds the
 // controllers has another Lease, or none.
-func (r *Report) expectsLease(ctx context.Context, c client.Reader) bool {
-	deployment := &appsv1.Deployment{}
-	if err := c.Get(ctx, deploymentKey, deployment); err != nil {
-		return false
-	}
+func (r *Report) expectsLease(deployment *appsv1.Deployment) bool {
 	usesElection := func(c corev1.Container) bool { return slices.Contains(c.Args, "--leader-elect") }
 	elects := slices.ContainsFunc(deployment.Spec.Template.Spec.Containers, usesElection)
 	// Without a status, nothing runs Deployments in this cluster, and the manager runs outside it.

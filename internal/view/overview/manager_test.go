@@ -73,7 +73,7 @@ func TestCheckManagerReportsAMissingOrExpiredLeaseIfItMayReadIt(t *testing.T) {
 			byName := func(o client.Object) []string { return []string{o.GetName()} }
 			c := fake.NewClientBuilder().WithObjects(row.object).WithIndex(&coordinationv1.Lease{}, "metadata.name", byName).WithInterceptorFuncs(row.permissions).Build()
 			r := &Report{At: now, Healthy: true}
-			r.CheckManager(t.Context(), c)
+			r.CheckManager(ReadManager(t.Context(), c))
 			g.Expect(r.Manager).To(MatchRegexp(row.want))
 			g.Expect(r.Healthy).To(Equal(row.want == "^$"))
 			g.Expect(len(r.Attention()) == 0).To(Equal(r.Healthy))

@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -68,12 +69,17 @@ func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespac
 
 // Overview reads the state of the fleet.
 func (r Reader) Overview(ctx context.Context, options overview.Options) (*overview.Report, error) {
+	manager := sync.OnceValue(func() overview.Manager { return overview.ReadManager(ctx, r.direct) })
+	if options.CheckManager {
+		go manager()
+	}
+
 	report, err := overview.Read(ctx, pool.Indexed(r.management), options)
 	if err != nil {
 		return nil, wrapReadError("the fleet", err)
 	}
 	if options.CheckManager {
-		report.CheckManager(ctx, r.direct)
+		report.CheckManager(manager())
 	}
 	return report, nil
 }
@@ -81,6 +87,6 @@ func (r Reader) Overview(ctx context.Context, options overview.Options) (*overvi
 // ManagerProblem describes a manager that is known to be down, or returns "".
 func (r Reader) ManagerProblem(ctx context.Context, now time.Time) string {
 	report := overview.Report{At: now}
-	report.CheckManager(ctx, r.direct)
+	report.CheckManager(overview.ReadManager(ctx, r.direct))
 	return report.Manager
 }

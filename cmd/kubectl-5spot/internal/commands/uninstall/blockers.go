@@ -67,7 +67,7 @@ func findStoppedManager(ctx context.Context, c client.Reader, p *plan) []string 
 		return nil
 	}
 	report := overview.Report{At: time.Now()}
-	report.CheckManager(ctx, c)
+	report.CheckManager(overview.ReadManager(ctx, c))
 	if report.Manager == "" {
 		return nil
 	}
