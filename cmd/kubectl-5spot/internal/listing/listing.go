@@ -66,8 +66,14 @@ type getKey struct {
 }
 
 type listKey struct {
-	kind      schema.GroupVersionKind
+	kind      form
 	namespace string
+}
+
+// form is a kind, and whether only the metadata of its objects is read.
+type form struct {
+	schema.GroupVersionKind
+	onlyMetadata bool
 }
 
 type listedObjects struct {
@@ -78,7 +84,8 @@ type listedObjects struct {
 
 // Prefetch starts to list the kinds concurrently. A read waits only for its own kind, and returns any error.
 func (c *Client) Prefetch(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
-	for _, kind := range kinds {
+	for _, gvk := range kinds {
+		kind := form{GroupVersionKind: gvk}
 		c.noteRead(kind, client.ObjectKey{Namespace: namespace})
 		go func() { _, _ = c.listIncluding(ctx, kind, namespace) }()
 	}
@@ -87,25 +94,29 @@ func (c *Client) Prefetch(ctx context.Context, namespace string, kinds ...schema
 // Get implements [client.Reader]. It lists a kind when a second object is read, because a list of Machines or Nodes can
 // be large. It never lists Secrets, so that only the required credentials are read.
 func (c *Client) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
-	kind, err := c.GroupVersionKindFor(o)
-	if _, isSecret := o.(*corev1.Secret); isSecret || err != nil {
+	gvk, err := c.GroupVersionKindFor(o)
+	isSecret := gvk == corev1.SchemeGroupVersion.WithKind("Secret")
+	if isSecret || err != nil {
 		return c.Client.Get(ctx, key, o, options...)
 	}
 
+	_, onlyMetadata := o.(*metav1.PartialObjectMetadata)
+	kind := form{gvk, onlyMetadata}
+
 	getSingle := func() (client.Object, error) {
-		return c.gets.Get(getKey{kind, key, reflect.TypeOf(o)}, func() (client.Object, error) {
+		return c.gets.Get(getKey{gvk, key, reflect.TypeOf(o)}, func() (client.Object, error) {
 			single := o.DeepCopyObject().(client.Object)
 			return single, c.Client.Get(ctx, key, single, options...)
 		})
 	}
 
 	var found client.Object
-	isTyped := c.isTyped(kind, o)
-	isSingle := !isTyped || c.noteRead(kind, key)
+	isListable := onlyMetadata || c.isTyped(gvk, o)
+	isSingle := !isListable || c.noteRead(kind, key)
 	if isSingle {
 		found, err = getSingle()
 	}
-	if !isSingle || (isTyped && apierrors.IsForbidden(err)) {
+	if !isSingle || (isListable && apierrors.IsForbidden(err)) {
 		var listed listedObjects
 		listed, err = c.listIncluding(ctx, kind, key.Namespace)
 		found = listed.byKey[key]
@@ -118,7 +129,7 @@ func (c *Client) Get(ctx context.Context, key client.ObjectKey, o client.Object,
 	case err != nil:
 		return err
 	case found == nil:
-		plural, _ := meta.UnsafeGuessKindToResource(kind)
+		plural, _ := meta.UnsafeGuessKindToResource(gvk)
 		return apierrors.NewNotFound(plural.GroupResource(), key.Name)
 	}
 
@@ -127,7 +138,7 @@ func (c *Client) Get(ctx context.Context, key client.ObjectKey, o client.Object,
 }
 
 // noteRead reports whether the key is the first that was read of its kind. The key of a list has no name.
-func (c *Client) noteRead(kind schema.GroupVersionKind, key client.ObjectKey) bool {
+func (c *Client) noteRead(kind form, key client.ObjectKey) bool {
 	first, _ := c.firstReads.Get(listKey{kind, c.scopeOf(key.Namespace)}, func() (client.ObjectKey, error) { return key, nil })
 	return first == key
 }
@@ -138,12 +149,12 @@ func (c *Client) List(ctx context.Context, list client.ObjectList, options ...cl
 	want := (&client.ListOptions{}).ApplyOptions(options)
 	key, indexed := PoolIndexKey(want)
 	_, isPods := list.(*corev1.PodList)
-	kind, err := c.GroupVersionKindFor(list)
-	if err != nil || isPods || (want.FieldSelector != nil && !indexed) || !c.isTyped(kind, list) {
+	listKind, err := c.GroupVersionKindFor(list)
+	if err != nil || isPods || (want.FieldSelector != nil && !indexed) || !c.isTyped(listKind, list) {
 		return c.Client.List(ctx, list, options...)
 	}
 
-	kind.Kind = strings.TrimSuffix(kind.Kind, "List")
+	kind := form{GroupVersionKind: listKind.GroupVersion().WithKind(strings.TrimSuffix(listKind.Kind, "List"))}
 	c.noteRead(kind, client.ObjectKey{Namespace: want.Namespace})
 	listed, err := c.listIncluding(ctx, kind, want.Namespace)
 	if err != nil {
@@ -194,7 +205,7 @@ func (c *Client) scopeOf(namespace string) string {
 }
 
 // listIncluding returns a list that includes the objects of a namespace.
-func (c *Client) listIncluding(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+func (c *Client) listIncluding(ctx context.Context, kind form, namespace string) (listedObjects, error) {
 	listed, err := c.listOnce(ctx, kind, c.scopeOf(namespace))
 	if apierrors.IsForbidden(err) {
 		return c.listOnce(ctx, kind, namespace)
@@ -202,9 +213,13 @@ func (c *Client) listIncluding(ctx context.Context, kind schema.GroupVersionKind
 	return listed, err
 }
 
-func (c *Client) listOnce(ctx context.Context, kind schema.GroupVersionKind, namespace string) (listedObjects, error) {
+func (c *Client) listOnce(ctx context.Context, kind form, namespace string) (listedObjects, error) {
 	return c.lists.Get(listKey{kind, namespace}, func() (listedObjects, error) {
-		objects, err := Objects(ctx, c.Client, kind, client.InNamespace(namespace))
+		read := Objects
+		if kind.onlyMetadata {
+			read = metadataOfObjects
+		}
+		objects, err := read(ctx, c.Client, kind.GroupVersionKind, client.InNamespace(namespace))
 		listed := listedObjects{ordered: objects, byKey: make(map[client.ObjectKey]client.Object, len(objects)), byPool: map[string][]client.Object{}}
 		for _, o := range objects {
 			listed.byKey[client.ObjectKeyFromObject(o)] = o
@@ -226,6 +241,14 @@ func Objects(ctx context.Context, c client.Client, kind schema.GroupVersionKind,
 		return nil, err
 	}
 	return object.ItemsOf(list.(client.ObjectList)), nil
+}
+
+// metadataOfObjects is like [Objects] for a kind without a Go type, such as a provider's template.
+func metadataOfObjects(ctx context.Context, c client.Client, kind schema.GroupVersionKind, options ...client.ListOption) ([]client.Object, error) {
+	list := &metav1.PartialObjectMetadataList{}
+	list.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+	err := c.List(ctx, list, options...)
+	return object.ItemsOf(list), err
 }
 
 // IsDecodingError reports whether a response has a number, a time or a quantity that does not fit its Go type.

@@ -63,6 +63,10 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		return missing, err
 	}
 
+	if ref := sm.Spec.BootstrapRef; ref != nil { // The snapshot keeps the result, so the two templates are read concurrently.
+		go r.prefetchTemplate(ctx, sm.Namespace, *ref)
+	}
+
 	for _, source := range []struct {
 		embedded *v1alpha1.EmbeddedObject
 		template *v1alpha1.TemplateReference
@@ -97,11 +101,22 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		if err != nil || source.template == nil {
 			continue
 		}
-		template := &metav1.PartialObjectMetadata{}
-		template.SetGroupVersionKind(mapping.GroupVersionKind)
-		if err := checkExists(template, kind.Kind, source.template.Name); err != nil {
+		if err := checkExists(metadataOf(mapping), kind.Kind, source.template.Name); err != nil {
 			return missing, err
 		}
 	}
 	return missing, nil
+}
+
+func (r Reader) prefetchTemplate(ctx context.Context, namespace string, ref v1alpha1.TemplateReference) {
+	mapping, err := r.management.RESTMapper().RESTMapping(schema.GroupKind{Group: ref.APIGroup, Kind: ref.Kind})
+	if err == nil {
+		_ = r.management.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, metadataOf(mapping))
+	}
+}
+
+func metadataOf(mapping *meta.RESTMapping) *metav1.PartialObjectMetadata {
+	o := &metav1.PartialObjectMetadata{}
+	o.SetGroupVersionKind(mapping.GroupVersionKind)
+	return o
 }

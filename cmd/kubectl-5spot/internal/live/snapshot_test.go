@@ -28,6 +28,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -160,4 +161,22 @@ func TestSnapshotListsAgentPodsOnceForAllFurtherNodes(t *testing.T) {
 		g.Expect(objects.podsByNode[node]).To(ConsistOf(HaveField("Name", node)))
 	}
 	g.Expect(requests).To(Equal(map[string]int{"PodList": 3, "DaemonSetList": 1}), "the first Node needs its own Pods and the pending ones")
+}
+
+func TestSnapshotListsMetadataForASecondObject(t *testing.T) {
+	g := NewWithT(t)
+	keys, objects := scheduledFleet()
+	c, requests := countingClient(g, objects)
+	r := NewReader(c, "")
+	get := func(key client.ObjectKey) (*metav1.PartialObjectMetadata, error) {
+		o := metadataOf(&meta.RESTMapping{GroupVersionKind: kinds.Machine})
+		return o, r.Client().Get(t.Context(), key, o)
+	}
+
+	for _, key := range keys {
+		g.Expect(get(key)).To(HaveField("Name", key.Name))
+	}
+	_, err := get(client.ObjectKey{Namespace: "team-0", Name: "missing"})
+	g.Expect(err).To(Satisfy(apierrors.IsNotFound))
+	g.Expect(requests).To(Equal(map[string]int{"PartialObjectMetadata": 1, "PartialObjectMetadataList": 1}))
 }
