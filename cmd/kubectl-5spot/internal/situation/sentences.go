@@ -60,7 +60,7 @@ func CompleteSentences(message string) string {
 			message = strings.ToUpper(message[:1]) + message[1:]
 		}
 	}
-	return strings.TrimSuffix(message, ".") + "."
+	return withPeriod(message)
 }
 
 func split(line string) []string { return strings.SplitAfter(line, ". ") }
