@@ -27,7 +27,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -151,14 +150,7 @@ func createPluginFleet(ctx context.Context, env *environment.Environment, hosts,
 			environment.ScheduledPool(name, name, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = hours }))
 	}
 
-	create := func(i int) error {
-		err := env.Client.Create(ctx, objects[i])
-		if _, isPool := objects[i].(*clusterv1.MachineDeployment); !isPool || err != nil {
-			return err
-		}
-		// Cluster API would write a status. Without one, the API server rejects the removal of the last condition.
-		return env.Client.Status().Patch(ctx, objects[i], client.RawPatch(types.MergePatchType, []byte(`{"status": {"replicas": 0}}`)))
-	}
+	create := func(i int) error { return env.Client.Create(ctx, objects[i]) }
 	if err := errors.Join(env.AddMachineTemplates(ctx, "lab", infrav1.HostMachineSpec{}), each(len(objects), "creating objects", create)); err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package uninstall
 
 import (
+	"encoding/json"
 	"io/fs"
 	"os"
 	"regexp"
@@ -28,6 +29,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
 // declaredValues returns the values of the manager's string constants whose names match a pattern.
@@ -101,4 +103,11 @@ spec: {unschedulable: true, taints: [{key: 5spot.finos.org/closing, effect: NoSc
 			HaveField("Spec", terminating.Spec),
 		))
 	})
+}
+
+func TestRemoveConditionsLeavesNoEmptyStatus(t *testing.T) {
+	md := &clusterv1.MachineDeployment{}
+	md.SetConditions([]metav1.Condition{{Type: poolConditions[0]}})
+	removeConditions(md, poolConditions)
+	NewWithT(t).Expect(json.Marshal(md)).NotTo(ContainSubstring("status"))
 }
