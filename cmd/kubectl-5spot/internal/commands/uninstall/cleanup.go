@@ -52,6 +52,7 @@ type pass struct {
 
 // repeatPass fails if forbidden finds an object, which would bring the marks back.
 func (r *run) repeatPass(ctx context.Context, forbidden func(*fleet) []client.Object, do func(context.Context, *pass) error) error {
+	fmt.Fprintln(r.Progress.Out, "Reading the fleet again")
 	return r.waitUntilDone(ctx, func(ctx context.Context) ([]string, error) {
 		f, err := readFleet(ctx, r.Management)
 		if err != nil {

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
 // Options holds the choices of the user.
@@ -56,15 +57,19 @@ type Command struct {
 	Connect func(ctx context.Context, cluster client.ObjectKey) (client.Client, error)
 	// Confirm returns nil if the user accepts the plan. If it is nil, the plan counts as accepted.
 	Confirm func() error
-	// Out receives the plan and the steps, and Progress the counts during a long step.
+	// Out receives the plan and the steps, and Progress the lines about long work.
 	Out      io.Writer
 	Progress cli.Progress
+
+	// clients holds the result of Connect for each Cluster that answered its last request.
+	clients memo.Cache[client.ObjectKey, client.Client]
 }
 
 var errBlocked = errors.New("nothing was changed: fix the problems above, and run the command again")
 
 // Run prints the plan, and carries it out unless something blocks it.
 func (c *Command) Run(ctx context.Context) error {
+	fmt.Fprintln(c.Progress.Out, "Reading the objects of all namespaces, and the Nodes of all Clusters")
 	p, err := c.readPlan(ctx)
 	if err != nil {
 		return fmt.Errorf("nothing was changed: %w", err)

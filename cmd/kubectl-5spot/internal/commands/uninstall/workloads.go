@@ -58,6 +58,9 @@ func (c *Command) readWorkloads(ctx context.Context, f *fleet, skipped sets.Set[
 
 	parallel.Each(slices.All(all), parallelClusters, func(_ int, w *workloadCluster) {
 		w.err = c.readNodes(ctx, w)
+		if w.err != nil { // The user may be repairing the kubeconfig.
+			c.clients.Forget(clusterOf(w.cluster))
+		}
 	})
 	return slices.DeleteFunc(all, func(w *workloadCluster) bool { return w.err != nil && !capi.ShouldAnswer(w.cluster) })
 }
@@ -115,7 +118,8 @@ func reportsOutage(sm *v1alpha1.ScheduledMachine) bool {
 }
 
 func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error) {
-	w.client, err = c.Connect(ctx, clusterOf(w.cluster))
+	key := clusterOf(w.cluster)
+	w.client, err = c.clients.Get(key, func() (client.Client, error) { return c.Connect(ctx, key) })
 	if err != nil {
 		return err
 	}

@@ -95,3 +95,11 @@ func TestUninstallNeedsTheManagersConnectionOnlyToAClusterWithSchedules(t *testi
 	w.Expect(err).To(MatchError(errBlocked))
 	w.Expect(out).To(MatchRegexp("unreachable from the management cluster.*--give-up default/shop"))
 }
+
+func TestUninstallReadsAWorkingKubeconfigOnce(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		w := newWorld(t, installation()...)
+		w.Expect(w.run(Options{})).To(Succeed())
+		w.Expect(w.connections).To(Equal(1))
+	})
+}

@@ -85,6 +85,8 @@ type world struct {
 	writes, failAt int
 	// conflicts counts the writes of an outdated version.
 	conflicts int
+	// connections counts how often the command has read the kubeconfig of the reachable Cluster.
+	connections int
 	// mu runs the concurrent requests of the command one at a time.
 	mu sync.Mutex
 	// forbidden is a resource that the user may not write.
@@ -161,6 +163,7 @@ func (w *world) uninstall(options Options, confirm ...func() error) (string, err
 		if cluster.Name != reachable {
 			return nil, errors.New("connection refused")
 		}
+		w.connections++
 		return w.asUser(w.workload), nil
 	}
 	if len(confirm) > 0 {
