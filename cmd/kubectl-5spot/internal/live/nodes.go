@@ -35,9 +35,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
-// maxConcurrentClusters limits how many workload clusters are queried in parallel.
-const maxConcurrentClusters = 10
-
 // Nodes returns the Machines that have a Node, together with that Node. It includes the Machines of
 // ScheduledMachines and ScheduledPools, Machines to which the ClusterClass variable nodeTaints or schedule applies, and
 // those of a MachineDeployment with the pending taint. An empty namespace means all namespaces.

@@ -148,15 +148,6 @@ func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
 	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 }
 
-// workloadClient returns a client for a workload cluster. Like Cluster API, it uses the Cluster's kubeconfig
-// Secret.
-func (r Reader) workloadClient(ctx context.Context, cluster client.ObjectKey) (*listing.Client, error) {
-	return r.snapshot.workloads.Get(cluster, func() (*listing.Client, error) {
-		c, err := workload.Clusters{Secrets: r.direct, Scheme: r.direct.Scheme(), Controller: "kubectl-5spot"}.Connect(ctx, cluster)
-		return listing.NewClient(c, metav1.NamespaceAll), err
-	})
-}
-
 // wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is
 // unreachable or lacks the CRDs. It returns nil if err is nil.
 func wrapReadError(subject string, err error) error {
