@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -59,6 +60,15 @@ type commandCost struct {
 	tripOf    map[context.Context]int
 	output    []byte
 	lastWrite time.Time
+	// isWaiting is true if the last output says what the command waits for. The time after it is no silence.
+	isWaiting bool
+}
+
+func (c *commandCost) endSilence() {
+	if !c.isWaiting {
+		c.silence = max(c.silence, time.Since(c.lastWrite))
+	}
+	c.lastWrite = time.Now()
 }
 
 func newTerminal(ctx context.Context) (*terminal, error) {
@@ -110,8 +120,8 @@ func (t *terminal) update(change func(*commandCost)) {
 func (t *terminal) Write(text []byte) (int, error) {
 	t.update(func(c *commandCost) {
 		c.output = append(c.output, text...)
-		c.silence = max(c.silence, time.Since(c.lastWrite))
-		c.lastWrite = time.Now()
+		c.endSilence()
+		c.isWaiting = bytes.HasPrefix(bytes.TrimSpace(text), []byte("Waiting for "))
 	})
 	return len(text), nil
 }
@@ -147,7 +157,7 @@ func (t *terminal) run(ctx context.Context, arguments string) (commandCost, erro
 	}
 
 	cost.elapsed = time.Since(began)
-	cost.silence = max(cost.silence, time.Since(cost.lastWrite))
+	cost.endSilence()
 	cost.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 	return cost, nil
 }

@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations/terminal"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 )
@@ -104,7 +105,7 @@ func run(cmd *exec.Cmd, kubeconfig string) (string, error) {
 	cmd.Env = append(os.Environ(), "PATH="+programs+":"+os.Getenv("PATH"), "KUBECONFIG="+kubeconfig, "WORKLOAD="+workloadKubeconfig)
 	out, err := cmd.CombinedOutput()
 	GinkgoWriter.Printf("$ %s\n%s\n", strings.Join(cmd.Args, " "), out)
-	return strings.ReplaceAll(string(out), environment.Namespace, "default"), err
+	return strings.ReplaceAll(terminal.WithoutProgress(out), environment.Namespace, "default"), err
 }
 
 // enter runs a documented command in a directory, and expects its output to match the pattern.

@@ -24,6 +24,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log"
 	"net/http"
 	"strings"
 	"time"
@@ -62,6 +63,8 @@ type Reader struct {
 	userName *memo.Cache[struct{}, string]
 	// warnings, if not nil, is notified of incomplete results.
 	warnings rest.WarningHandler
+	// progress prints a line for each workload cluster that is slow to answer. It may be nil.
+	progress *log.Logger
 	// dryRun is true if the Reader comes from [Reader.DryRun].
 	dryRun bool
 }
@@ -76,8 +79,10 @@ func NewReader(management client.Client, namespace string) Reader {
 func (r Reader) Client() client.Client { return r.management }
 
 // WithWarnings returns a Reader that writes a warning to w if a result is incomplete, such as for missing permissions.
+// It also writes which workload clusters it is waiting for.
 func (r Reader) WithWarnings(w io.Writer) Reader {
 	r.warnings = rest.NewWarningWriter(w, rest.WarningWriterOptions{Deduplicate: true})
+	r.progress = log.New(w, "", 0)
 	return r
 }
 

@@ -18,12 +18,14 @@ limitations under the License.
 package selection
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/spf13/cobra"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,6 +33,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/cli-runtime/pkg/genericclioptions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
@@ -291,6 +294,39 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 		fmt.Fprintln(cmd.ErrOrStderr(), "Warning: "+printable.Text(warning))
 	}
 	return found, nil
+}
+
+// PrefetchHosts calls [live.Reader.PrefetchHosts] for the selected ScheduledMachines.
+func (found Resolved) PrefetchHosts(ctx context.Context) {
+	var keys []client.ObjectKey
+	for _, ref := range found.Refs {
+		if cmp.Or(ref.Kind, kinds.ScheduledMachine) == kinds.ScheduledMachine {
+			keys = append(keys, ref.Key())
+		}
+	}
+	found.Management.PrefetchHosts(ctx, keys)
+}
+
+// PrefetchHostsAndMachines is like [Resolved.PrefetchHosts], and also covers the names that may be those of Machines or Nodes.
+func (found Resolved) PrefetchHostsAndMachines(ctx context.Context) {
+	var hosts sync.WaitGroup
+	hosts.Go(func() { found.PrefetchHosts(ctx) })
+	defer hosts.Wait()
+
+	names := sets.New[string]()
+	for _, ref := range found.Refs {
+		mayBeMachine := ref.Kind == kinds.Machine || ref.Kind == kinds.Node
+		if ref.Kind.Empty() {
+			_, err := found.Management.Get(ctx, kinds.ScheduledMachine, ref.Key())
+			mayBeMachine = cli.IsNotFound(err)
+		}
+		if mayBeMachine && ref.Namespace == found.Namespace {
+			names.Insert(ref.Name)
+		}
+	}
+	if len(names) > 0 {
+		found.Management.PrefetchNamed(ctx, found.Namespace, names)
+	}
 }
 
 // ForEach calls visit for each object, and returns all errors. It continues after an error, unless the cluster is

@@ -22,6 +22,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -68,11 +69,18 @@ func LogIn(ctx context.Context, cp *controlplane.ControlPlane, directory, name, 
 	return user
 }
 
-// Tries runs a script, and returns all its output.
+var progressLine = regexp.MustCompile(`(?m)^(  Waiting for (Cluster \S+|the management cluster) to answer|Processed \d+ of \d+ objects)\n`)
+
+// WithoutProgress removes the lines of progress that the plugin prints only if the machine is busy.
+func WithoutProgress(output []byte) string {
+	return progressLine.ReplaceAllString(string(output), "")
+}
+
+// Tries runs a script, and returns its output as [WithoutProgress] does.
 func (u User) Tries(script string) (string, error) {
 	out, err := u.command(script).CombinedOutput()
 	GinkgoWriter.Printf("$ %s\n%s\n", script, out)
-	return string(out), err
+	return WithoutProgress(out), err
 }
 
 // Runs expects a script to succeed, and returns its output.

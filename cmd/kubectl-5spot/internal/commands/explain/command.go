@@ -93,6 +93,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		ctx := cmd.Context()
 		selected.Management = waitForFirstStatus(ctx, cmd.ErrOrStderr(), selected.Management, selected.Refs)
 		run := newExplainRun(ctx, &s, selected)
+		selected.PrefetchHostsAndMachines(ctx)
 		var all []explanation
 		err = selected.ForEach(cmd, &s, func(ref selection.Ref) error {
 			found, err := run.explainObject(ctx, selected.Management, ref)

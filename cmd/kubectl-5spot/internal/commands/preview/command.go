@@ -188,6 +188,7 @@ func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selectio
 	}
 
 	run.management = found.Management
+	found.PrefetchHosts(cmd.Context())
 	return found.ForEach(cmd, s, func(ref selection.Ref) error {
 		object, err := run.management.Get(cmd.Context(), cmp.Or(ref.Kind, kinds.ScheduledMachine), ref.Key())
 		if err != nil {
