@@ -24,11 +24,19 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	"github.com/onsi/gomega/gbytes"
+	"github.com/spf13/cobra"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clocktesting "k8s.io/utils/clock/testing"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/book"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/override"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/commands/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 func TestCommandsThatNeedTheManagerSucceedWithAWarningIfItIsKnownToBeDown(t *testing.T) {
@@ -101,5 +109,36 @@ func TestCommandsReportAnUnknownOutcomeIfAWriteIsNotConfirmed(t *testing.T) {
 				g.Expect(out).To(BeEmpty())
 			})
 		}
+	}
+}
+
+func TestCommandsReportASlowWriteOnStandardError(t *testing.T) {
+	for line, newSubcommand := range map[string]func(cli.Factory) *cobra.Command{
+		"book dev --for 2h":   book.NewCommand,
+		"book --all --for 2h": book.NewCommand,
+		"pause sm/desk":       pause.NewPauseCommand,
+		"stop desk --for 2h":  override.NewStopCommand,
+	} {
+		t.Run(line, func(t *testing.T) {
+			g := NewWithT(t)
+			f, _ := plugintest.SleepingCluster()
+			now := clocktesting.NewFakeClock(f.Now)
+			out, progress := &strings.Builder{}, gbytes.NewBuffer()
+			plugintest.LogInToFleet(t, f).BeforeWrite = func(http.ResponseWriter, *http.Request) bool {
+				now.Step(time.Second)
+				return g.Eventually(progress.Contents, timeouts.Unit).Should(ContainSubstring("Waiting for the management cluster"))
+			}
+
+			cmd := cli.NewRoot(func(factory cli.Factory) *cobra.Command {
+				factory.Clock = now
+				return newSubcommand(factory)
+			})
+			cmd.SetOut(out)
+			cmd.SetErr(progress)
+			cmd.SetArgs(plugintest.Arguments(line))
+			g.Expect(cmd.ExecuteContext(t.Context())).To(Succeed())
+			g.Expect(string(progress.Contents())).To(ContainSubstring("Waiting for the management cluster"))
+			g.Expect(out.String()).NotTo(Or(BeEmpty(), ContainSubstring("Waiting")))
+		})
 	}
 }

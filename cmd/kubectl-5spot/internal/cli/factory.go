@@ -41,8 +41,8 @@ const defaultRequestTimeout = "15s"
 // Factory creates clients from the standard kubectl flags, which all commands share.
 type Factory struct {
 	*genericclioptions.ConfigFlags
-	// Clock gives the present time, which a command reads once.
-	Clock clock.PassiveClock
+	// Clock gives the present time, which a command reads once, and paces the count of its writes.
+	Clock clock.WithTicker
 	// requestTimeout is the value of --request-timeout.
 	requestTimeout *string
 }

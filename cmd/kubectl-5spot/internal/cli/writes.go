@@ -22,6 +22,7 @@ import (
 	"io"
 	"iter"
 	"slices"
+	"sync/atomic"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -36,7 +37,7 @@ const (
 	// maxUnanswered is the number of writes in a batch without a response after which a command gives up. Fewer can
 	// be a problem of single objects, such as a slow webhook.
 	maxUnanswered = 3
-	// countInterval is the least time before a count of the written objects, and between two counts.
+	// countInterval is the time before a count of the written objects, and between two counts.
 	countInterval = time.Second
 )
 
@@ -46,7 +47,7 @@ var ErrNotAttempted = errors.New("not attempted, because the management cluster 
 // Progress is where a command reports on long work.
 type Progress struct {
 	Out   io.Writer
-	Clock clock.PassiveClock
+	Clock clock.WithTicker
 }
 
 // Progress returns the Progress that writes to the command's standard error.
@@ -60,11 +61,19 @@ func (f Factory) Progress(cmd *cobra.Command) Progress {
 func WriteAll[T any](p Progress, objects []T, write func(T) error) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
 		var skipped error
-		done, countedAt := 0, p.Clock.Now()
+		done := 0
+		count := &writeCount{out: p.Out, total: len(objects), ticker: p.Clock.NewTicker(countInterval)}
+		defer count.ticker.Stop()
+
 		for batch := range slices.Chunk(objects, BatchSize) {
 			errs := slices.Repeat([]error{skipped}, len(batch))
 			if skipped == nil {
-				parallel.Each(slices.All(batch), len(batch), func(i int, o T) { errs[i] = write(o) })
+				count.printDuring(func() {
+					parallel.Each(slices.All(batch), len(batch), func(i int, o T) {
+						errs[i] = write(o)
+						count.written.Add(1)
+					})
+				})
 			}
 
 			unanswered := 0
@@ -78,14 +87,50 @@ func WriteAll[T any](p Progress, objects []T, write func(T) error) iter.Seq2[T, 
 			}
 
 			done += len(batch)
-			switch {
-			case skipped != nil || done == len(objects):
-			case unanswered >= maxUnanswered:
+			if skipped == nil && unanswered >= maxUnanswered {
 				skipped = fmt.Errorf("the remaining %d of %d objects were %w", len(objects)-done, len(objects), ErrNotAttempted)
-			case p.Clock.Since(countedAt) >= countInterval:
-				fmt.Fprintf(p.Out, "Processed %d of %d objects\n", done, len(objects))
-				countedAt = p.Clock.Now()
 			}
 		}
+	}
+}
+
+// writeCount reports the progress of [WriteAll].
+type writeCount struct {
+	out     io.Writer
+	ticker  clock.Ticker
+	total   int
+	written atomic.Int64
+	// printed is the last count in the output. saysWaiting is true if the line about a wait has followed it.
+	printed     int64
+	saysWaiting bool
+}
+
+// printDuring calls writeBatch, and prints a line at each tick until that returns. The count therefore never interrupts
+// the output about a finished batch.
+func (c *writeCount) printDuring(writeBatch func()) {
+	finished := make(chan struct{})
+	go func() {
+		defer close(finished)
+		writeBatch()
+	}()
+
+	for {
+		select {
+		case <-finished:
+			return
+		case <-c.ticker.C():
+			c.print()
+		}
+	}
+}
+
+func (c *writeCount) print() {
+	switch written := c.written.Load(); {
+	case written > c.printed:
+		fmt.Fprintf(c.out, "Processed %d of %d objects\n", written, c.total)
+		c.printed, c.saysWaiting = written, false
+	case !c.saysWaiting:
+		fmt.Fprintln(c.out, "  Waiting for the management cluster to answer")
+		c.saysWaiting = true
 	}
 }

@@ -43,7 +43,7 @@ func TestWriteAllWritesSeveralObjectsAtATimeAndCountsThem(t *testing.T) {
 		began := time.Now()
 		var yielded []int
 		for o, err := range WriteAll(Progress{&out, clock.RealClock{}}, objects, func(int) error {
-			<-time.After(600 * time.Millisecond)
+			<-time.After(700 * time.Millisecond)
 			return nil
 		}) {
 			g.Expect(err).NotTo(HaveOccurred())
@@ -51,9 +51,31 @@ func TestWriteAllWritesSeveralObjectsAtATimeAndCountsThem(t *testing.T) {
 		}
 
 		g.Expect(yielded).To(Equal(objects))
-		g.Expect(time.Since(began)).To(Equal(3 * time.Second))
-		g.Expect(out.String()).To(Equal("Processed 32 of 80 objects\nProcessed 64 of 80 objects\n"))
+		g.Expect(time.Since(began)).To(Equal(3500 * time.Millisecond))
+		g.Expect(out.String()).To(Equal("Processed 16 of 80 objects\nProcessed 32 of 80 objects\nProcessed 64 of 80 objects\n"))
 	})
+}
+
+func TestWriteAllSaysOnceThatItWaitsForASlowWrite(t *testing.T) {
+	const slow = 10500 * time.Millisecond
+	const waiting = "  Waiting for the management cluster to answer\n"
+	for want, durations := range map[string][]time.Duration{
+		"":                                     {0, 0},
+		waiting:                                {slow},
+		"Processed 2 of 3 objects\n" + waiting: {0, slow, 0},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			g := NewWithT(t)
+			var out strings.Builder
+			for _, err := range WriteAll(Progress{&out, clock.RealClock{}}, durations, func(d time.Duration) error {
+				<-time.After(d)
+				return nil
+			}) {
+				g.Expect(err).NotTo(HaveOccurred())
+			}
+			g.Expect(out.String()).To(Equal(want))
+		})
+	}
 }
 
 func TestWriteAllGivesUpOnlyAfterSeveralUnansweredWrites(t *testing.T) {

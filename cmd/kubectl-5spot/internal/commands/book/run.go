@@ -96,11 +96,13 @@ func (r *bookRun) book(ctx context.Context, requested *v1alpha1.Booking) error {
 		return err
 	}
 
-	if err := r.store(ctx, request); err != nil {
-		return err
+	store := func(request *bookingRequest) error { return r.store(ctx, request) }
+	for stored, err := range cli.WriteAll(r.progress, []*bookingRequest{request}, store) {
+		if err != nil {
+			return err
+		}
+		r.report(ctx, stored)
 	}
-
-	r.report(ctx, request)
 	return nil
 }
 

@@ -18,7 +18,6 @@ package override
 
 import (
 	"errors"
-	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -41,7 +40,7 @@ import (
 
 var plugin = plugintest.Plugin(func() *cobra.Command { return cli.NewRoot(NewStartCommand, NewStopCommand, NewResumeCommand) })
 
-func pluginWithClock(now clock.PassiveClock) plugintest.Plugin {
+func pluginWithClock(now clock.WithTicker) plugintest.Plugin {
 	return func() *cobra.Command {
 		return cli.NewRoot(func(f cli.Factory) *cobra.Command {
 			f.Clock = now
@@ -147,22 +146,4 @@ func TestResumeKeepsAReclaimThatFollowsItsRead(t *testing.T) {
 
 	NewWithT(t).Expect(plugin.Execute(t, "resume", "desk")).Error().To(MatchError(ContainSubstring("just set it to Reclaimed")))
 	NewWithT(t).Expect(server.Find("scheduleoverrides", "", "")).To(ConsistOf(reclaim))
-}
-
-func TestStopCountsTheWrittenObjectsOnStandardError(t *testing.T) {
-	f := &fleetfixture.Fleet{Now: time.Now()}
-	f.Cluster("dev")
-	for i := range 20 {
-		f.Schedule(f.Deployment("dev", fmt.Sprint("pool-", i), 1), fmt.Sprint("pool-", i), environment.AlwaysOpen(), 1)
-	}
-
-	now := clocktesting.NewFakeClock(f.Now)
-	plugintest.LogInToFleet(t, f).BeforeWrite = func(http.ResponseWriter, *http.Request) bool {
-		now.Step(time.Second)
-		return true
-	}
-
-	out, progress, err := pluginWithClock(now).ExecuteLine(t, "stop sp --all --for 1h")
-	NewWithT(t).Expect(progress, err).To(Equal("Processed 16 of 20 objects\n"))
-	NewWithT(t).Expect(out).To(And(HavePrefix("pool-0: off until "), Not(ContainSubstring("Processed"))))
 }
