@@ -201,7 +201,10 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 	}
 
 	opens, end := plan.Edges(now)
-	unchanged := overrideChange{override: target.Override, summary: "unchanged, already " + describeState(current, now)}
+	unchanged := overrideChange{override: target.Override, summary: describeState(current, now)}
+	if target.hadStateBefore(now) {
+		unchanged.summary = "unchanged, already " + unchanged.summary
+	}
 	switch {
 	case !on && (state.Until.IsZero() || (schedule.Overridden(state.Reason) && !state.Until.Before(end))):
 		return unchanged, nil
@@ -234,7 +237,7 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	} else if o.state == v1alpha1.OverrideStopped {
 		change.summary += target.describeEarlierStart(plan, now, end)
 	}
-	if before := target.PlanWith(target.Override).At(now); schedule.Overridden(before.Reason) {
+	if before := target.PlanWith(target.Override).At(now); schedule.Overridden(before.Reason) && target.hadStateBefore(now) {
 		change.summary += ". Previously " + strings.ToLower(before.Message[:1]) + before.Message[1:]
 	}
 	if length := end.Sub(now); length > long {

@@ -17,6 +17,7 @@ limitations under the License.
 package override
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -155,6 +156,8 @@ func TestDecideOverride(t *testing.T) {
 	}
 	imported := shared()
 	imported.importers = []selection.Ref{{Kind: kinds.ScheduledMachine, Namespace: "other", Name: "a"}}
+	unlisted := shared()
+	unlisted.membersErr = errors.New("listing is forbidden")
 	pool := func(reason string) overrideTarget {
 		return overrideTarget{Target: scheduled.PoolTarget(inputs.PoolObjects{ScheduledPool: &v1alpha1.ScheduledPool{
 			Spec: v1alpha1.ScheduledPoolSpec{
@@ -241,6 +244,7 @@ func TestDecideOverride(t *testing.T) {
 			`Started.*\n.*\nScheduledMachine other/a is not affected, because it only imports the exceptions.\nWarning: found no ScheduledMachine .*`},
 		{"stop a SharedSchedule", stop("13:00"), shared(officeTarget(withSharedSchedule), officeTarget(withSharedSchedule, withOverride(started, inTwoWeeks))), noon,
 			`Stopped.*\n.*\nScheduledMachine office is off until Mon 2026-12-21 13:00 UTC.*\nScheduledMachine office is not affected while it has its own override. Active .*`},
+		{"stop a SharedSchedule whose users cannot be listed", stop("13:00"), unlisted, noon, `Stopped.*\n.*\nOther objects may be affected: listing is forbidden.`},
 		{"stop a SharedSchedule in the grace period", stop(""), shared(officeTarget(withSharedSchedule, withMachine)), evening, `(?s)keep\n.*`},
 
 		{"start a pool", start("22:00"), pool(v1alpha1.PoolAtSizeReason), evening, `Started.*\n.*\nThe scheduled size of each pool is 2 to 5 Machines.`},

@@ -76,8 +76,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 
 	if t.membersErr != nil {
 		all.details = append(all.details, fmt.Sprintf("Other objects may be affected: %v.", t.membersErr))
-	}
-	if len(all.goals) == 0 && change.override != nil {
+	} else if len(all.goals) == 0 && !t.hasChangedMembers && change.override != nil {
 		all.warnings = append(all.warnings, "found no ScheduledMachine or ScheduledPool that follows this override. "+
 			"Start or stop them by name, or use the SharedSchedule in their spec.schedule.ref")
 	}

@@ -27,6 +27,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/cli-runtime/pkg/printers"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
@@ -58,6 +59,8 @@ type overrideRun struct {
 	// pending holds the overrides that the command has changed since management has read them.
 	management live.Reader
 	pending    live.Pending
+	// shared holds each selected SharedSchedule, and whether its change has succeeded.
+	shared map[client.ObjectKey]bool
 	// planned holds the changes that have not been written yet, and unreported those whose result has not been printed.
 	planned, unreported []*objectChange
 	// writeErrs collects the errors of the writes.
@@ -74,17 +77,21 @@ type objectChange struct {
 
 // applyAll changes the overrides of the selected objects, and prints the results.
 func (r *overrideRun) applyAll(found selection.Resolved) error {
+	r.shared = map[client.ObjectKey]bool{}
+	found.Refs = sharedSchedulesFirst(found.Refs)
 	err := found.ForEach(r.cmd, &r.selection, r.plan)
 	r.writePlanned()
 	r.report()
 	return errors.Join(err, errors.Join(slices.Compact(r.writeErrs)...))
 }
 
-// plan reads one object, and chooses its change. The overrides of a SharedSchedule and of its users affect the
-// decisions about each other, so it first writes the earlier changes of the other side.
+// plan reads one object, and chooses its change. That choice depends on the override of its SharedSchedule, so plan first
+// writes the changes of the SharedSchedules.
 func (r *overrideRun) plan(ref selection.Ref) error {
-	isShared := func(ref selection.Ref) bool { return ref.Kind == kinds.SharedSchedule }
-	if len(r.planned) > 0 && isShared(r.planned[0].target.Ref) != isShared(ref) {
+	hasPlannedShared := len(r.planned) > 0 && r.planned[0].target.Ref.Kind == kinds.SharedSchedule
+	if ref.Kind == kinds.SharedSchedule {
+		r.shared[ref.Key()] = false
+	} else if hasPlannedShared {
 		r.writePlanned()
 	}
 
@@ -98,7 +105,7 @@ func (r *overrideRun) plan(ref selection.Ref) error {
 	target.isBeingStopped = r.cmd.Name() == "stop"
 	target.readPools(ctx, r.management, r.pending, r.now)
 	target.readBookings(ctx, r.management, r.now)
-	change, err := r.decide(target, r.now)
+	change, err := r.decideAfterShared(target)
 	if err != nil {
 		return fmt.Errorf("%s: %w", r.label(target.Ref), err)
 	}
@@ -125,9 +132,12 @@ func (r *overrideRun) record(applied *objectChange) error {
 	if applied.change.override == nil {
 		r.pending.Overrides[key] = nil
 	}
+	if applied.target.Ref.Kind == kinds.SharedSchedule {
+		r.shared[applied.target.Ref.Key()] = true
+	}
 
 	r.unreported = append(r.unreported, applied)
-	if r.unreported[0].target.Ref.Kind == kinds.ScheduledMachine { // The size of a pool can depend on the remaining objects.
+	if r.unreported[0].target.Ref.Kind == kinds.ScheduledMachine { // The results of other kinds can depend on the remaining objects.
 		r.report()
 	}
 	if override == nil {
@@ -147,6 +157,7 @@ func (r *overrideRun) record(applied *objectChange) error {
 func (r *overrideRun) report() {
 	suffix := cli.DryRunSuffixes[r.dryRun]
 	for _, a := range r.unreported {
+		a.target.dropChangedMembers(r.pending)
 		a.target.readPools(r.cmd.Context(), r.management, r.pending, r.now)
 		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, r.now)
 		r.goals = append(r.goals, effects.goals...)
@@ -184,7 +195,7 @@ func (r *overrideRun) writeOrDecideAgain(a *objectChange) error {
 			if a.target.Override, err = management.OverrideOf(r.cmd.Context(), a.target.Object); err != nil {
 				return err
 			}
-			if a.change, err = r.decide(a.target, r.now); err != nil {
+			if a.change, err = r.decideAfterShared(a.target); err != nil {
 				return err
 			}
 		}

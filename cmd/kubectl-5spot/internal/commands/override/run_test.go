@@ -128,6 +128,68 @@ func TestResumeKnowsItsOwnEarlierChangeOnlyIfThatSucceeded(t *testing.T) {
 	g.Expect(out).To(ContainSubstring("sm/desk: the referenced SharedSchedule still has an override"))
 }
 
+func TestResumeNeverLetsAnObjectFollowTheOverrideThatItAlsoRemoves(t *testing.T) {
+	g := NewWithT(t)
+	f, nights := followSharedSchedule()
+	f.Start(nights, time.Hour)
+	server := plugintest.LogInToFleet(t, f)
+	g.Expect(plugin.Execute(t, "stop", "desk", "--for", "2h")).Error().NotTo(HaveOccurred())
+
+	written := make(chan string, 2)
+	server.BeforeWrite = func(_ http.ResponseWriter, r *http.Request) bool {
+		written <- r.URL.Path
+		return true
+	}
+	out, err := plugin.Execute(t, "resume", "sm/desk", "sharedschedule/nights")
+	g.Expect(out, err).To(And(ContainSubstring("sm/desk: following the schedule"), Not(ContainSubstring("override"))))
+	g.Expect(written).To(Receive(ContainSubstring("/nights")))
+	g.Expect(written).To(Receive(ContainSubstring("/desk")))
+}
+
+func TestResumeKeepsTheOverrideOfAnObjectIfThatOfItsSharedScheduleStays(t *testing.T) {
+	g := NewWithT(t)
+	f, nights := followSharedSchedule()
+	f.Start(nights, time.Hour)
+	server := plugintest.LogInToFleet(t, f)
+	g.Expect(plugin.Execute(t, "stop", "desk", "--for", "2h")).Error().NotTo(HaveOccurred())
+
+	server.BeforeWrite = func(w http.ResponseWriter, r *http.Request) bool {
+		isShared := strings.Contains(r.URL.Path, "/nights")
+		if isShared {
+			plugintest.Respond(w, apierrors.NewInternalError(errors.New("etcdserver: request timed out")))
+		}
+		return !isShared
+	}
+	_, err := plugin.Execute(t, "resume", "sm/desk", "sharedschedule/nights")
+	g.Expect(err).To(MatchError(ContainSubstring("sm/desk: its override was kept, because the change of SharedSchedule nights has failed")))
+	g.Expect(server.Find("scheduleoverrides", "", "")).To(HaveLen(2))
+
+	out, err := plugin.Execute(t, "stop", "sm/desk", "sharedschedule/nights", "--for", "3h")
+	g.Expect(err).To(HaveOccurred())
+	g.Expect(out).To(HavePrefix("sm/desk: off until "), "a new override does not depend on the SharedSchedule")
+}
+
+func TestStopDoesNotPresentItsChangeOfASharedScheduleAsAnEarlierState(t *testing.T) {
+	for _, line := range []string{"stop sm/desk sharedschedule/nights", "stop sm/desk sharedschedule/nights --for 1h"} {
+		f, _ := followSharedSchedule()
+		plugintest.LogInToFleet(t, f)
+		out, _, err := plugin.ExecuteLine(t, line)
+		NewWithT(t).Expect(out, err).To(And(ContainSubstring("sm/desk: off until "), Not(ContainSubstring("Previously"))), line)
+	}
+}
+
+func TestStopReportsAndAwaitsAnObjectOnceIfItsSharedScheduleIsAlsoNamed(t *testing.T) {
+	for _, names := range []string{"sm/desk sharedschedule/nights", "sharedschedule/nights sm/desk"} {
+		g := NewWithT(t)
+		f, _ := followSharedSchedule()
+		plugintest.LogInToFleet(t, f)
+		out, warnings, err := plugin.ExecuteLine(t, "stop --for 1h --wait "+names)
+		g.Expect(warnings, err).To(BeEmpty())
+		g.Expect(out).NotTo(ContainSubstring("ScheduledMachine desk is"))
+		g.Expect(strings.Count(out, "has no Machine")).To(Equal(1), out)
+	}
+}
+
 func TestStopChangesAnObjectOnceIfItIsNamedWithAndWithoutItsType(t *testing.T) {
 	g := NewWithT(t)
 	f, desk := plugintest.SleepingCluster()

@@ -42,6 +42,8 @@ type overrideTarget struct {
 	bySelector bool
 	// isBeingStopped is true for the stop command, which alone may suggest stopping more, and applies to a target that is switched off.
 	isBeingStopped bool
+	// followsChangedShared is true if the command has already changed the SharedSchedule in spec.schedule.ref.
+	followsChangedShared bool
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
 	pools    []forecast.PoolChange
 	poolsErr error
@@ -55,6 +57,8 @@ type overrideTarget struct {
 	members    []overrideTarget
 	importers  []selection.Ref
 	membersErr error
+	// hasChangedMembers is true if [overrideTarget.dropChangedMembers] has removed any.
+	hasChangedMembers bool
 }
 
 // hasOwnOverride reports whether the object's own override is in effect.
