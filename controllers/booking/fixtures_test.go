@@ -112,7 +112,7 @@ func (f *fixture) start() {
 // reconcile updates the status of the Cluster's Bookings.
 func (f *fixture) reconcile() ctrl.Result {
 	r := &Reconciler{Client: f.Client, Clock: f.clock, Recorder: f.recorder}
-	r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
+	r.whyUnschedulable = func(client.ObjectKey, string) (string, bool) {
 		return f.nodeProblem, !f.isConnecting
 	}
 	r.readNode = workloadtest.UnknownNodes{}.Cached

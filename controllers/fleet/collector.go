@@ -46,9 +46,9 @@ const (
 // NodeReader reads the Nodes of workload clusters.
 type NodeReader interface {
 	// WhyUnschedulable explains why a Node accepts no Pods. known is false if the Node cannot be read.
-	WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (why string, known bool)
+	WhyUnschedulable(cluster client.ObjectKey, node string) (why string, known bool)
 	// Cached returns the Node itself, which tells a cordon from a failure.
-	Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+	Cached(cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 }
 
 // Collector is a Prometheus collector that measures the objects reconciled by the manager.

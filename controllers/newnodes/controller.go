@@ -91,7 +91,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 
-	all, isKnown := r.Nodes.List(ctx, req.NamespacedName)
+	all, isKnown := r.Nodes.List(req.NamespacedName)
 	if !isKnown { // The connection or the watch sends an event once the Nodes can be read.
 		return r.retryIf(hasStartingNodes), nil
 	}
@@ -146,7 +146,7 @@ func (r *Reconciler) reconcileNodes(ctx context.Context, req ctrl.Request, s sco
 
 // reconcileNode reads a Node from the cache again, because the writes of the Nodes before it may have taken seconds.
 func (r *Reconciler) reconcileNode(ctx context.Context, s scope, state *clusterState, name string) error {
-	node, isKnown := r.Nodes.Cached(ctx, s.key(), name)
+	node, isKnown := r.Nodes.Cached(s.key(), name)
 	if !isKnown || node.Name == "" || state.isOutdated(node) {
 		return nil
 	}

@@ -149,6 +149,6 @@ func TestReconcileReportsANodeThatTheCloudHasNotInitialized(t *testing.T) {
 	s.reconcile()
 	g.Expect(conditions.GetMessage(sm, v1alpha1.NodeGatedCondition)).To(HaveSuffix("check the cloud controller manager"))
 
-	why, _ := s.reconciler.Nodes.WhyUnschedulable(t.Context(), client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, node.Name)
+	why, _ := s.reconciler.Nodes.WhyUnschedulable(client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, node.Name)
 	g.Expect(why).To(HaveSuffix("/uninitialized"), "a pool does not count the Node either")
 }

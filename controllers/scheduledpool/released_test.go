@@ -299,8 +299,8 @@ func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.Sched
 	remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
 	cluster := client.ObjectKey{Namespace: s.pool.Namespace, Name: s.pool.Spec.ClusterName}
 	r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, cluster, remote), APIReader: s.Client, Recorder: r.Recorder}
-	r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
-	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) { return "", true }
+	r.ListNodes = func(client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+	r.WhyUnschedulable = func(client.ObjectKey, string) (string, bool) { return "", true }
 	g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 	g.Expect(s.Get(s.t.Context(), key, s.schedule)).To(Succeed())
 	return s.schedule.Status

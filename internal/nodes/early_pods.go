@@ -172,7 +172,7 @@ func (k *Keeper) listEarlyPods(ctx context.Context, cluster client.ObjectKey, no
 // listForAllNodes returns the early Pods of each Node that has late taints. It returns nil if there is only one such Node,
 // or if the cluster has too many Pods.
 func (k *Keeper) listForAllNodes(ctx context.Context, cluster client.ObjectKey) (map[types.UID][]corev1.Pod, error) {
-	all, _ := k.List(ctx, cluster)
+	all, _ := k.List(cluster)
 	waiting := slices.DeleteFunc(all, func(node corev1.Node) bool { return !hasLateTaints(&node) })
 	if len(waiting) <= 1 {
 		return nil, nil

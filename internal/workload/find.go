@@ -17,7 +17,6 @@ limitations under the License.
 package workload
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -32,7 +31,7 @@ import (
 
 // Find returns the Node of a Machine from the cache, or nil if there is none. The Node must not be modified. Call
 // Find within [Nodes.Do], which classifies its errors.
-func (n *Nodes) Find(_ context.Context, machine *clusterv1.Machine) (*corev1.Node, error) {
+func (n *Nodes) Find(machine *clusterv1.Machine) (*corev1.Node, error) {
 	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 	node, err := n.findNode(cluster, machine)
 	switch {

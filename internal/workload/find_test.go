@@ -57,7 +57,7 @@ func TestFindReturnsOnlyTheNodeOfTheMachine(t *testing.T) {
 			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker", CreationTimestamp: metav1.NewTime(machineCreated)}}
 			machine.Spec.ProviderID = "host://1"
 			row.is(machine, a, b)
-			node, err := connect(a, b).Find(t.Context(), machine)
+			node, err := connect(a, b).Find(machine)
 			g.Expect(err).NotTo(HaveOccurred())
 			if row.found == "" {
 				g.Expect(node).To(BeNil())

@@ -95,7 +95,7 @@ var ready = corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.N
 func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 	g, n := NewWithT(t), connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Unschedulable: true}})
 	ask := func(node string) []any {
-		why, known := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, node)
+		why, known := n.WhyUnschedulable(client.ObjectKey{}, node)
 		return []any{why, known}
 	}
 	g.Expect(ask("a")).To(HaveExactElements(HavePrefix("Node a is cordoned: run `kubectl uncordon a`"), true))
@@ -107,6 +107,6 @@ func TestWhyUnschedulableIsUnknownWithoutAConnection(t *testing.T) {
 func TestWhyUnschedulableCountsAStartupKey(t *testing.T) {
 	const key = "example.com/prod-not-ready"
 	n := connect(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Status: ready, Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: "NoSchedule"}}}})
-	why, _ := n.WhyUnschedulable(t.Context(), client.ObjectKey{}, "a")
+	why, _ := n.WhyUnschedulable(client.ObjectKey{}, "a")
 	NewWithT(t).Expect(why).To(Equal("Node a has the taint " + key))
 }

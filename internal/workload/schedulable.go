@@ -18,7 +18,6 @@ package workload
 
 import (
 	"cmp"
-	"context"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -34,8 +33,8 @@ import (
 // WhyUnschedulable explains why a Node is not usable, and makes sure that the controller watches the
 // Nodes of its cluster. why is "" if the Node accepts Pods. If known is false, the Node could not be read,
 // and the caller should keep its last result and retry.
-func (n *Nodes) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (why string, known bool) {
-	node, known := n.Cached(ctx, cluster, name)
+func (n *Nodes) WhyUnschedulable(cluster client.ObjectKey, name string) (why string, known bool) {
+	node, known := n.Cached(cluster, name)
 	if !known {
 		return "", false
 	}

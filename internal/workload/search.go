@@ -17,15 +17,13 @@ limitations under the License.
 package workload
 
 import (
-	"context"
-
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // List returns the cached Nodes of a cluster, which must not be modified, and makes sure that the controller watches them.
 // Unlike [Nodes.Do], it sends no request and explains no failure.
-func (n *Nodes) List(_ context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool) {
+func (n *Nodes) List(cluster client.ObjectKey) (nodes []corev1.Node, known bool) {
 	if n.watchNodes(cluster) != nil {
 		return nil, false
 	}
@@ -34,7 +32,7 @@ func (n *Nodes) List(_ context.Context, cluster client.ObjectKey) (nodes []corev
 }
 
 // Lookup is like [Nodes.List] for the Nodes whose name, provider ID or Machine is one of the keys.
-func (n *Nodes) Lookup(_ context.Context, cluster client.ObjectKey, keys []string) (nodes []corev1.Node, known bool) {
+func (n *Nodes) Lookup(cluster client.ObjectKey, keys []string) (nodes []corev1.Node, known bool) {
 	if n.watchNodes(cluster) != nil {
 		return nil, false
 	}
@@ -43,7 +41,7 @@ func (n *Nodes) Lookup(_ context.Context, cluster client.ObjectKey, keys []strin
 }
 
 // Cached is like [Nodes.List] for one Node. The result has no name if the Node does not exist.
-func (n *Nodes) Cached(_ context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool) {
+func (n *Nodes) Cached(cluster client.ObjectKey, name string) (node *corev1.Node, known bool) {
 	if n.watchNodes(cluster) != nil {
 		return &corev1.Node{}, false
 	}

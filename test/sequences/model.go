@@ -111,7 +111,7 @@ func (m *model) restartManager() {
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
-		ListNodes:   func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nil, true }, // No Node outlives its Machine.
+		ListNodes:   func(client.ObjectKey) ([]corev1.Node, bool) { return nil, true }, // No Node outlives its Machine.
 		AwaitsNodes: func(client.ObjectKey) bool { return false },
 	}
 }

@@ -137,7 +137,7 @@ func repair(o *clusterv1.Machine) {
 	}
 }
 
-func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node string) (string, bool) {
+func (m *model) whyUnschedulable(_ client.ObjectKey, node string) (string, bool) {
 	switch {
 	case m.nodeHas(node, gatedAnnotation):
 		return "Node " + node + " is gated", true
@@ -148,7 +148,7 @@ func (m *model) whyUnschedulable(_ context.Context, _ client.ObjectKey, node str
 }
 
 // readNode returns the Node of a Ready Machine for the status. As in whyUnschedulable, a gate hides a cordon.
-func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+func (m *model) readNode(_ client.ObjectKey, name string) (*corev1.Node, bool) {
 	node := &corev1.Node{}
 	node.CreationTimestamp.Time = m.joinedAt[name]
 	node.Spec.Unschedulable = m.nodeHas(name, cordonedAnnotation) && !m.nodeHas(name, gatedAnnotation)
@@ -156,7 +156,7 @@ func (m *model) readNode(_ context.Context, _ client.ObjectKey, name string) (*c
 	return node, true
 }
 
-func (m *model) Cached(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+func (m *model) Cached(_ client.ObjectKey, name string) (*corev1.Node, bool) {
 	node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	return node, true

@@ -39,7 +39,7 @@ func (r *Reconciler) judgeAether(ctx context.Context, cluster *clusterv1.Cluster
 	var verdict gate.Verdict
 	req := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}
 	result := r.Nodes.Do(ctx, req, cluster, func(ctx context.Context) error {
-		node, err := r.Nodes.Find(ctx, machine)
+		node, err := r.Nodes.Find(machine)
 		if err != nil {
 			return err
 		}

@@ -227,7 +227,7 @@ func (r *Reconciler) removeLeftCordon(ctx context.Context, req ctrl.Request, obj
 // onNode calls operation with the Machine's Node. If there is no Node, it removes the ReclaimArmed condition instead.
 func (r *Reconciler) onNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, operation func(context.Context, client.Client, *corev1.Node) error) workload.Result {
 	return r.Nodes.Do(ctx, req, objects.Cluster, func(ctx context.Context) error {
-		node, err := r.Nodes.Find(ctx, objects.Machine)
+		node, err := r.Nodes.Find(objects.Machine)
 		if err != nil {
 			return err
 		}

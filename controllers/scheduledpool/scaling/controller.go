@@ -80,7 +80,7 @@ type Reconciler struct {
 	APIReader client.Reader
 	// Nodes lets a scale-down remove cordoned Nodes first.
 	Nodes interface {
-		Cached(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+		Cached(cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 	}
 
 	confirmations *memo.Requests
@@ -191,7 +191,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	in.ManagerDrains = len(sources) > 0 && r.managerDrains(ctx, cluster, p)
 	o := decide.Observe(cluster, p, machines, in)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
-	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(ctx, p.ClusterKey(), name) }
+	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
 	return o, nil
 }
 

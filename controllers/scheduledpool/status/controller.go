@@ -190,8 +190,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return r.reportPause(ctx, seen, now)
 	}
 
-	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable, r.ReadNode)
-	seen.ConfirmTaints(ctx, r.ReadNode)
+	seen.ExcludeUnschedulable(r.WhyUnschedulable, r.ReadNode)
+	seen.ConfirmTaints(r.ReadNode)
 	knownHosts, err := r.findLeftNodes(ctx, seen)
 	if err != nil {
 		return ctrl.Result{}, err

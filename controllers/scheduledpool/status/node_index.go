@@ -32,12 +32,12 @@ import (
 )
 
 // ListNodesFunc returns the Nodes of a Cluster, which must not be modified. known is false if they cannot be read.
-type ListNodesFunc func(ctx context.Context, cluster client.ObjectKey) (nodes []corev1.Node, known bool)
+type ListNodesFunc func(cluster client.ObjectKey) (nodes []corev1.Node, known bool)
 
 // indexOf returns nil if the Nodes cannot be read. All pools of a Cluster share the result until a Node changes.
-func (r *Reconciler) indexOf(ctx context.Context, cluster client.ObjectKey) leftbehind.PoolIndex {
+func (r *Reconciler) indexOf(cluster client.ObjectKey) leftbehind.PoolIndex {
 	index, _ := r.nodeIndexes.Get(cluster, func() (leftbehind.PoolIndex, error) {
-		nodes, known := r.ListNodes(ctx, cluster)
+		nodes, known := r.ListNodes(cluster)
 		if !known {
 			r.nodeIndexes.Forget(cluster)
 			return nil, nil

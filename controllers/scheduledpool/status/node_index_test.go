@@ -52,13 +52,13 @@ func TestReconcilerListsNodesAgainOnlyAfterANodeEvent(t *testing.T) {
 	g := NewWithT(t)
 	var nodes []corev1.Node
 	r := restarted(withRunningPool(g, newCluster()), true)
-	r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
-	g.Expect(r.indexOf(t.Context(), dev).OfMachineDeployment("workers")).To(BeEmpty())
+	r.ListNodes = func(client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+	g.Expect(r.indexOf(dev).OfMachineDeployment("workers")).To(BeEmpty())
 
 	nodes = append(nodes, *unadoptedNode(corev1.ConditionTrue))
-	g.Expect(r.indexOf(t.Context(), dev).OfMachineDeployment("workers")).To(BeEmpty())
+	g.Expect(r.indexOf(dev).OfMachineDeployment("workers")).To(BeEmpty())
 	r.requestsForNodesOf(dev)(t.Context(), &nodes[0])
-	g.Expect(r.indexOf(t.Context(), dev).OfMachineDeployment("workers")).To(HaveLen(1))
+	g.Expect(r.indexOf(dev).OfMachineDeployment("workers")).To(HaveLen(1))
 }
 
 func TestMachineOfNodeChangedAcceptsAKubeletThatStopsButNoHeartbeat(t *testing.T) {
@@ -117,10 +117,10 @@ func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T)
 	c := withRunningPool(g, newCluster(), sp)
 	restartWith := func(nodes ...corev1.Node) {
 		r := restarted(c, true)
-		r.ListNodes = func(context.Context, client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
+		r.ListNodes = func(client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
 		remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
 		r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, dev, remote), APIReader: c, Recorder: r.Recorder}
-		r.indexOf(t.Context(), dev) // The reconcile of another ScheduledPool has already built the Cluster's index.
+		r.indexOf(dev) // The reconcile of another ScheduledPool has already built the Cluster's index.
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
 	}

@@ -17,7 +17,6 @@ limitations under the License.
 package status
 
 import (
-	"context"
 	"errors"
 	"testing"
 	"time"
@@ -81,7 +80,7 @@ func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
 	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
 	r.ListNodes = workloadtest.UnknownNodes{}.List
 	r.AwaitsNodes = func(client.ObjectKey) bool { return true }
-	r.WhyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
+	r.WhyUnschedulable = func(client.ObjectKey, string) (string, bool) {
 		return "", nodesAreKnown
 	}
 	return r

@@ -17,7 +17,6 @@ limitations under the License.
 package status
 
 import (
-	"context"
 	"testing"
 	"time"
 
@@ -54,7 +53,7 @@ func TestVariablesReconcilerRemembersTheLastFailedWindowAcrossARestart(t *testin
 	restart := func() {
 		r = &variablesReconciler{parent: restarted(c, true), readNode: workloadtest.UnknownNodes{}.Cached}
 		r.parent.Recorder = recorder
-		r.whyUnschedulable = func(context.Context, client.ObjectKey, string) (string, bool) {
+		r.whyUnschedulable = func(client.ObjectKey, string) (string, bool) {
 			return unschedulable, true
 		}
 	}

@@ -264,7 +264,7 @@ func (v visit) listPods(ctx context.Context) (*capidrain.PodDeleteList, error) {
 
 // readNode reads the Machine's Node from the API server, because the cache omits its volumes. It returns nil if there is none.
 func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster client.ObjectKey, machine *clusterv1.Machine) (*corev1.Node, error) {
-	name, err := d.nodeName(ctx, cluster, machine)
+	name, err := d.nodeName(cluster, machine)
 	if name == "" {
 		return nil, err
 	}
@@ -272,19 +272,19 @@ func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster clie
 }
 
 // FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them belongs to the Machine.
-func (d *Drainer) FindsNoNode(ctx context.Context, machine *clusterv1.Machine) bool {
-	name, err := d.nodeName(ctx, client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine)
+func (d *Drainer) FindsNoNode(machine *clusterv1.Machine) bool {
+	name, err := d.nodeName(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine)
 	return name == "" && err == nil
 }
 
 // nodeName returns the name of the Machine's Node, or "". A Machine lacks its nodeRef after a restore, and Cluster API
 // sets it late in a Cluster without a control plane, whose Nodes it does not watch.
-func (d *Drainer) nodeName(ctx context.Context, cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {
+func (d *Drainer) nodeName(cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {
 	if machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID == "" {
 		return machine.Status.NodeRef.Name, nil
 	}
 
-	candidates, known := d.Nodes.Lookup(ctx, cluster, []string{machine.Spec.ProviderID})
+	candidates, known := d.Nodes.Lookup(cluster, []string{machine.Spec.ProviderID})
 	if !known {
 		return "", fmt.Errorf("the Nodes of Cluster %s cannot be read", cluster.Name)
 	}

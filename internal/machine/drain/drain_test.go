@@ -224,9 +224,9 @@ func TestFindsNoNodeIsFalseIfTheNodesCannotBeRead(t *testing.T) {
 	f := newFixture()
 	f.machine.Spec = clusterv1.MachineSpec{ClusterName: f.cluster.Name, ProviderID: "host://2"}
 	d := f.drainer()
-	g.Expect(d.FindsNoNode(t.Context(), f.machine)).To(BeTrue())
+	g.Expect(d.FindsNoNode(f.machine)).To(BeTrue())
 	f.listErr = rejecting[*corev1.NodeList](errForbidden)
-	g.Expect(d.FindsNoNode(t.Context(), f.machine)).To(BeFalse())
+	g.Expect(d.FindsNoNode(f.machine)).To(BeFalse())
 }
 
 func TestDrainNeedsNoPermissionForMachineDrainRules(t *testing.T) {

@@ -112,7 +112,7 @@ func setCondition(o conditions.Setter, conditionType string, is metav1.Condition
 	conditions.Set(o, metav1.Condition{Type: conditionType, Status: is, Reason: reason, Message: message})
 }
 
-func (f *fixture) readNode(_ context.Context, _ client.ObjectKey, name string) (*corev1.Node, bool) {
+func (f *fixture) readNode(_ client.ObjectKey, name string) (*corev1.Node, bool) {
 	for i := range f.nodes {
 		if f.nodes[i].Name == name {
 			return &f.nodes[i], !f.disconnected
@@ -132,8 +132,8 @@ func (f *fixture) cordon(joined time.Duration, names ...string) {
 	}
 }
 
-func (f *fixture) whyUnschedulable(ctx context.Context, cluster client.ObjectKey, name string) (string, bool) {
-	node, known := f.readNode(ctx, cluster, name)
+func (f *fixture) whyUnschedulable(cluster client.ObjectKey, name string) (string, bool) {
+	node, known := f.readNode(cluster, name)
 	if node.Spec.Unschedulable {
 		return name + " accepts no Pods", known
 	}
@@ -142,7 +142,7 @@ func (f *fixture) whyUnschedulable(ctx context.Context, cluster client.ObjectKey
 
 func (f *fixture) knownOutage(context.Context, client.ObjectKey) string { return f.outage }
 
-func (f *fixture) indexNodes(_ context.Context, cluster client.ObjectKey) leftbehind.PoolIndex {
+func (f *fixture) indexNodes(cluster client.ObjectKey) leftbehind.PoolIndex {
 	if f.disconnected {
 		return nil
 	}
@@ -171,8 +171,8 @@ func (f *fixture) update() string {
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
 	before := f.sp.DeepCopy()
-	seen.ExcludeUnschedulable(context.Background(), f.whyUnschedulable, f.readNode)
-	seen.ConfirmTaints(context.Background(), f.readNode)
+	seen.ExcludeUnschedulable(f.whyUnschedulable, f.readNode)
+	seen.ConfirmTaints(f.readNode)
 	seen.ExplainMachines(context.Background(), nil)
 	f.requeueAfter = ComputeStatus(seen, f.now).RequeueAfter
 	EmitEvents(before, f.sp, func(eventType, reason, _ string) {

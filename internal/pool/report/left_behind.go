@@ -37,7 +37,7 @@ import (
 const searchRetry = time.Minute
 
 // NodeIndexFunc returns the index of a Cluster's Nodes, or nil if they cannot be read.
-type NodeIndexFunc func(ctx context.Context, cluster client.ObjectKey) leftbehind.PoolIndex
+type NodeIndexFunc func(cluster client.ObjectKey) leftbehind.PoolIndex
 
 // FindNodesWithoutMachine skips paused pools, because a move or a restore may not have created their Machines yet.
 func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) (err error) {
@@ -46,7 +46,7 @@ func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reade
 		if p.poolOrClusterPaused || p.clusterIsUnwatched {
 			continue
 		}
-		index := indexOf(ctx, p.ClusterKey())
+		index := indexOf(p.ClusterKey())
 		p.unsearched = index == nil
 		p.suspects = index.OfMachineDeployment(p.GetName())
 		if p.IsMachinePool() {

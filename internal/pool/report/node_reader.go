@@ -17,8 +17,6 @@ limitations under the License.
 package report
 
 import (
-	"context"
-
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -32,8 +30,8 @@ type NodeReader struct {
 }
 
 // WhyUnschedulable is a [WhyUnschedulableFunc].
-func (n *NodeReader) WhyUnschedulable(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool) {
-	reason, known = n.Read(ctx, cluster, node)
+func (n *NodeReader) WhyUnschedulable(cluster client.ObjectKey, node string) (reason string, known bool) {
+	reason, known = n.Read(cluster, node)
 	if !known && n.Awaits(cluster) {
 		n.Missed = true
 	}

@@ -252,7 +252,7 @@ func (r Reader) Read(ctx context.Context, p pool.Pool, cluster *clusterv1.Cluste
 func (r Reader) measureAlone(ctx context.Context, observed observedPool) (observedPool, v1alpha1.PoolStatus) {
 	observed.unnamed = true
 	seen := Observation{pools: []observedPool{observed}}
-	seen.ExcludeUnschedulable(ctx, r.WhyUnschedulable, r.ReadNode)
+	seen.ExcludeUnschedulable(r.WhyUnschedulable, r.ReadNode)
 	seen.ExplainMachines(ctx, r.Explainer)
 	measure(seen.pools, r.Evaluator.Now)
 	return seen.pools[0], seen.pools[0].report(readyCondition(seen))
@@ -316,20 +316,20 @@ func (o *Observation) readLastCluster(ctx context.Context, c client.Reader) erro
 }
 
 // WhyUnschedulableFunc explains why a Node accepts no Pods. known is false if the Node cannot be read.
-type WhyUnschedulableFunc func(ctx context.Context, cluster client.ObjectKey, node string) (reason string, known bool)
+type WhyUnschedulableFunc func(cluster client.ObjectKey, node string) (reason string, known bool)
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
 // Call it before [ComputeStatus], because [Observer.Observe] reads only the management cluster.
-func (o Observation) ExcludeUnschedulable(ctx context.Context, why WhyUnschedulableFunc, read ReadNodeFunc) {
+func (o Observation) ExcludeUnschedulable(why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}
 	for i := range o.pools {
 		p := &o.pools[i]
 		if !p.clusterIsUnwatched { // The manager never connects to a Cluster that its watch filter excludes.
-			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(ctx, p.ClusterKey(), node) })
+			p.ExcludeUnschedulable(func(node string) (string, bool) { return why(p.ClusterKey(), node) })
 		}
-		p.FindCordons(func(node string) (*corev1.Node, bool) { return read(ctx, p.ClusterKey(), node) })
+		p.FindCordons(func(node string) (*corev1.Node, bool) { return read(p.ClusterKey(), node) })
 
 		if p.unreachable { // Cluster API has lost its connection, so no Node is known to be Ready.
 			p.ReadyNodes = 0

@@ -82,18 +82,18 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 
 // ReadNodeFunc returns a Node, which must not be modified. The result has no name if the Node does not exist. known is
 // false if it cannot be read.
-type ReadNodeFunc func(ctx context.Context, cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+type ReadNodeFunc func(cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
 
 // ConfirmTaints reads the Nodes, because a Machine's condition does not show whether it is older than the pool's
 // taints. If a Node cannot be read, the last result for the current spec applies.
-func (o Observation) ConfirmTaints(ctx context.Context, read ReadNodeFunc) {
+func (o Observation) ConfirmTaints(read ReadNodeFunc) {
 	last := conditions.Get(o.ScheduledPool, v1alpha1.NodeTaintedCondition)
 	confirmed := last != nil && last.Status == metav1.ConditionTrue && last.ObservedGeneration == o.ScheduledPool.Generation
 	for i := range o.pools {
 		p := &o.pools[i]
 		stored, _ := p.Taints()
 		p.awaitsTaints = slices.ContainsFunc(p.taintedNodes, func(name string) bool {
-			node, known := read(ctx, p.ClusterKey(), name)
+			node, known := read(p.ClusterKey(), name)
 			if !known {
 				return !confirmed
 			}

@@ -154,8 +154,8 @@ func TestNodesAreUnknownWithoutWaitingUntilTheFirstAttemptEnds(t *testing.T) {
 		f.server.fail(hangs)
 		began := time.Now()
 		nodes := &workload.Nodes{Clusters: f.clusters, Requests: func(client.ObjectKey) handler.MapFunc { return nil }}
-		_, listed := nodes.List(f.ctx, prod)
-		_, read := nodes.Cached(f.ctx, prod, "a")
+		_, listed := nodes.List(prod)
+		_, read := nodes.Cached(prod, "a")
 		f.Expect(listed || read).To(BeFalse())
 		f.Expect(nodes.Do(f.ctx, ctrl.Request{}, f.cluster, nil)).To(HaveField("Outcome", workload.Waiting))
 		f.Expect(f.clusters.AwaitsNodes(prod)).To(BeTrue())
@@ -205,7 +205,7 @@ func TestCacheServesNoNodesButReportsNoOutageDuringARestartOfTheAPIServer(t *tes
 		f.Expect(f.nodes()).Error().To(MatchError(connections.ErrStale))
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: prod.Namespace}, Spec: clusterv1.MachineSpec{ClusterName: prod.Name}}
 		machine.Status.NodeRef.Name = "b"
-		f.Expect((&workload.Nodes{Clusters: f.clusters}).Find(f.ctx, machine)).Error().To(HaveOccurred(), "the Node must not count as deleted")
+		f.Expect((&workload.Nodes{Clusters: f.clusters}).Find(machine)).Error().To(HaveOccurred(), "the Node must not count as deleted")
 
 		f.server.fail(0)
 		pass(time.Second)

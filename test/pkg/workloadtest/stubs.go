@@ -28,12 +28,12 @@ import (
 type UnknownNodes struct{}
 
 // Cached reports that the Node is unknown.
-func (UnknownNodes) Cached(context.Context, client.ObjectKey, string) (node *corev1.Node, known bool) {
+func (UnknownNodes) Cached(client.ObjectKey, string) (node *corev1.Node, known bool) {
 	return nil, false
 }
 
 // List reports that the Nodes are unknown.
-func (UnknownNodes) List(context.Context, client.ObjectKey) (nodes []corev1.Node, known bool) {
+func (UnknownNodes) List(client.ObjectKey) (nodes []corev1.Node, known bool) {
 	return nil, false
 }
 
