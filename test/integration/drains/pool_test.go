@@ -40,7 +40,7 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 	var (
 		md            *clusterv1.MachineDeployment
 		sp            *v1alpha1.ScheduledPool
-		busy          host
+		idle, busy    host
 		web, database *corev1.Pod
 	)
 
@@ -60,8 +60,8 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 			Eventually(expectations.Get(ctx, workload.Client, expectations.NewNode(name))).Should(Not(BeNil()))
 			Eventually(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: host(name).key()})).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
 		}
-		busy = host(names[1])
-		web = expectations.RunPod(ctx, workload.Client, host(names[0]).pod("web"))
+		idle, busy = host(names[0]), host(names[1])
+		web = expectations.RunPod(ctx, workload.Client, idle.pod("web"))
 		database = busy.pod("database")
 		expectations.BlockDrain(ctx, workload.Client, database)
 	}
@@ -85,6 +85,9 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 		start("blocked", "0s")
 		stop()
 		expectBlockedDrain()
+		// The jump would also make the deletion of the other host overdue, and the only Event would then name that host.
+		Eventually(expectations.Gone(ctx, env.Client, &clusterv1.Machine{ObjectMeta: idle.key()})).Should(BeTrue())
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Outcome.UnwantedHosts.Count", int32(1)))
 
 		DeferCleanup(now.Reset) // Otherwise, each fault in a later spec is overdue at once.
 		now.Jump(now.Now().Add(21 * time.Minute))
