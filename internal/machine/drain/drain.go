@@ -39,6 +39,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -52,14 +53,15 @@ const PollInterval = 10 * time.Second
 // maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
 const maxEvictionReportBytes = 2048
 
-// Drainer drains the Nodes of ScheduledMachines and pools. It is safe for concurrent use.
+// Drainer drains the Nodes of ScheduledMachines and pools. It is safe for concurrent use with different Machines.
 type Drainer struct {
 	// Nodes limits how many workers each workload cluster can occupy.
 	Nodes *workload.Nodes
 	// APIReader lists the MachineDrainRules of the management cluster.
 	APIReader client.Reader
 
-	reads sharedReads
+	reads  sharedReads
+	rounds memo.Expiring[drainKey, *round]
 }
 
 // Report is the result of one attempt.
@@ -95,6 +97,7 @@ type visit struct {
 	machine *clusterv1.Machine
 	node    *corev1.Node
 	remote  client.Client
+	sender  eviction.Client
 	helper  *capidrain.Helper
 }
 
@@ -109,7 +112,7 @@ func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine
 	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(attemptCtx context.Context, v visit) error {
 		report.NodeCreated = v.node.CreationTimestamp.Time
 		if !skips.Pods {
-			if err := v.evictPods(attemptCtx, &report); err != nil {
+			if err := d.evictPods(attemptCtx, v, &report); err != nil {
 				return err
 			}
 		}
@@ -134,7 +137,7 @@ func (v visit) checkVolumes(ctx context.Context, report *Report) error {
 	return err
 }
 
-func (v visit) evictPods(ctx context.Context, report *Report) error {
+func (d *Drainer) evictPods(ctx context.Context, v visit, report *Report) error {
 	progress := shutdown.DrainOf(v.machine)
 	if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
 		return err
@@ -146,7 +149,7 @@ func (v visit) evictPods(ctx context.Context, report *Report) error {
 	}
 
 	report.Running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
-	result := v.helper.EvictPods(ctx, pods)
+	result := d.requestEvictions(ctx, v, pods)
 	report.PodsAreGone = result.DrainCompleted()
 	report.IsEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
 	for failure := range result.PodsFailedEviction {
@@ -204,8 +207,8 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 				return err
 			}
 
-			remote := evictingClient{Client: sharingClient{Client: live, cluster: key, reads: &d.reads}, sender: sender}
-			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node)})
+			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
+			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, sender: sender, helper: newHelper(rules, remote, node)})
 		})
 	})
 }

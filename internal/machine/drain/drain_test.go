@@ -58,6 +58,8 @@ type fixture struct {
 	uncomputedPod string
 	// hangingPod is the name of a Pod whose eviction gets no response.
 	hangingPod string
+	// evictionDelay is the time that each eviction takes.
+	evictionDelay time.Duration
 
 	// evicted maps the name of a Pod to the grace period of its eviction.
 	evicted map[string]*int64
@@ -96,6 +98,12 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 				if pod.GetName() == f.uncomputedPod {
 					return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 10)
 				}
+				select {
+				case <-ctx.Done():
+					return ctx.Err()
+				case <-time.After(f.evictionDelay):
+				}
+
 				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
 				return f.evictionErr
 			},
@@ -349,6 +357,7 @@ func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
 
 		last := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
 		g.Expect(last).To(And(HaveField("IsEvicting", true), HaveField("HasVolumes", true)))
+		g.Expect(f.evicted).To(HaveKey("job"), "the second attempt continues after the Pod that hangs")
 
 		remains := shutdown.Remains{Pods: !last.PodsAreGone, Report: last.Obstacle, WaitsEndedAt: time.Now()}
 		g.Expect(shutdown.LossOf(shutdown.Policy{}, f.machine, remains, last.Running.Names).Failure.Message).To(And(

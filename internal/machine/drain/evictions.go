@@ -18,30 +18,112 @@ package drain
 
 import (
 	"context"
+	"errors"
+	"time"
 
+	"k8s.io/apimachinery/pkg/types"
+	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// evictingClient passes the evictions of Cluster API's package to an [eviction.Client], which does not wait for a retry.
+// roundMemory is how long a round is kept after the last attempt of its drain.
+const roundMemory = 10 * time.Minute
+
+var errNotRequested = errors.New("it waits for its turn, because other evictions are slow")
+
+// round requests the eviction of each Pod of a Node once, in as many attempts as that takes. Cluster API's package starts
+// every attempt with the same Pod, so slow answers would keep it from ever reaching the last Pods.
+//
+// The requests stay in series. Concurrent ones conflict under one disruption budget, and can pass a webhook that would
+// allow only one of them.
+type round struct {
+	// answers holds the result of each request of this round, and previous those of the round before.
+	answers, previous map[podKey]error
+	// isUnfinished is true if the last attempt had no time for some Pod.
+	isUnfinished bool
+}
+
+// podKey has the UID, because a StatefulSet reuses the name.
+type podKey struct {
+	name client.ObjectKey
+	uid  types.UID
+}
+
+// drainKey identifies one drain of a Machine.
+type drainKey struct {
+	machine client.ObjectKey
+	started int64
+}
+
+// requestEvictions evicts the Pods that are next in the drain order, until the time of the attempt is over.
+func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
+	key := drainKey{machine: client.ObjectKeyFromObject(v.machine), started: shutdown.DrainOf(v.machine).Started.Unix()}
+	r, found := d.rounds.Get(key)
+	if !found {
+		r = &round{}
+	}
+	d.rounds.Set(key, r, roundMemory)
+	r.beginAttempt()
+
+	helper := *v.helper
+	helper.RemoteClient = evictingClient{Client: v.remote, evict: func(pod, request client.Object) error {
+		return r.evict(ctx, v.sender, pod, request)
+	}}
+	return helper.EvictPods(context.WithoutCancel(ctx), pods) // The round also answers after the time is over.
+}
+
+// beginAttempt continues an unfinished round, or starts the next one.
+func (r *round) beginAttempt() {
+	if !r.isUnfinished {
+		r.previous, r.answers = r.answers, map[podKey]error{}
+	}
+	r.isUnfinished = false
+}
+
+// evict returns the latest answer for a Pod. It sends a request only if this round has sent none, and ctx is not done.
+func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request client.Object) error {
+	key := podKey{name: client.ObjectKeyFromObject(pod), uid: pod.GetUID()}
+	if answer, found := r.answers[key]; found {
+		return answer
+	}
+
+	if ctx.Err() != nil {
+		r.isUnfinished = true
+		if answer, found := r.previous[key]; found {
+			return answer
+		}
+		return errNotRequested
+	}
+
+	// The request has its own timeout, so that the last one of an attempt is not cut off.
+	requestCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), workload.RequestTimeout)
+	defer cancel()
+	r.answers[key] = sender.Send(requestCtx, pod, request)
+	return r.answers[key]
+}
+
+// evictingClient passes the evictions of Cluster API's package to a function.
 type evictingClient struct {
 	client.Client
-	sender eviction.Client
+	evict func(pod, request client.Object) error
 }
 
 func (c evictingClient) SubResource(name string) client.SubResourceClient {
 	if name != "eviction" {
 		return c.Client.SubResource(name)
 	}
-	return evictions{SubResourceClient: c.Client.SubResource(name), sender: c.sender}
+	return evictions{SubResourceClient: c.Client.SubResource(name), evict: c.evict}
 }
 
 type evictions struct {
 	client.SubResourceClient
-	sender eviction.Client
+	evict func(pod, request client.Object) error
 }
 
-func (e evictions) Create(ctx context.Context, pod, request client.Object, _ ...client.SubResourceCreateOption) error {
-	return e.sender.Send(ctx, pod, request)
+func (e evictions) Create(_ context.Context, pod, request client.Object, _ ...client.SubResourceCreateOption) error {
+	return e.evict(pod, request)
 }

@@ -57,7 +57,7 @@ func (h host) pods(name string, count int) (pods []*corev1.Pod) {
 	return pods
 }
 
-// A drain evicts one Pod after the other, in the order of their names. An attempt ends after a few seconds, and the next
+// Cluster API evicts one Pod after the other, in the order of their names. An attempt ends after 10 seconds, and the next
 // one starts with the first Pod again. The Pods that must be evicted therefore come before all protected ones.
 const leavingPods, slowJob = "app", "batch"
 

@@ -1,0 +1,83 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	. "github.com/onsi/gomega"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+)
+
+// refuseSlowly returns a Drainer for five protected Pods. Each refusal takes 3 seconds, so an attempt has time for two.
+func (f *fixture) refuseSlowly() *Drainer {
+	f.evictionDelay = 3 * time.Second
+	f.evictionErr = apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
+	var pods []client.Object
+	for i := range 5 {
+		pods = append(pods, pod(fmt.Sprint("db-", i)))
+	}
+	return f.drainer(pods...)
+}
+
+func TestDrainContinuesSlowEvictionsWhereTheLastAttemptEnded(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g := NewWithT(t)
+		f := newFixture()
+		d := f.refuseSlowly()
+
+		for _, attempt := range []struct {
+			requested []string
+			// needsMoreTime is true until each Pod has been refused once.
+			needsMoreTime bool
+		}{
+			{[]string{"db-0", "db-1"}, true},
+			{[]string{"db-2", "db-3"}, true},
+			{[]string{"db-4"}, false},
+			{[]string{"db-0", "db-1"}, false},
+		} {
+			clear(f.evicted)
+			started := time.Now()
+			report := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+			g.Expect(slices.Sorted(maps.Keys(f.evicted))).To(Equal(attempt.requested))
+			g.Expect(time.Since(started)).To(Equal(time.Duration(len(attempt.requested))*f.evictionDelay), "the requests are in series")
+			g.Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", attempt.needsMoreTime)))
+		}
+	})
+}
+
+func TestDrainIgnoresTheRefusalsOfAnEarlierDrain(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture()
+		d := f.refuseSlowly()
+		for range 3 {
+			d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+		}
+
+		shutdown.Drain{Started: time.Now()}.SetOn(&f.machine.ObjectMeta)
+		NewWithT(t).Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{})).To(And(
+			HaveField("NeedsMoreTime()", true), HaveField("Obstacle", MatchRegexp("jobs/db-4: .*waits for its turn"))))
+	})
+}
