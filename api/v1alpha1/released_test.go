@@ -101,6 +101,9 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 
 		"v0.1.10/running-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
 		"v0.1.10/held-scheduledmachine":    {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+
+		"v0.1.16/held-scheduledmachine":  {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"v0.1.16/draining-scheduledpool": {&v1alpha1.ScheduledPool{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

@@ -19,11 +19,13 @@ package aetherinstallation
 import (
 	"os"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
@@ -61,6 +63,18 @@ func TestAppliedDigestFindsNoDriftInADaemonSetThatAReleaseRetried(t *testing.T) 
 
 	g.Expect(ds.Annotations).To(HaveKey(retriedAtAnnotation))
 	g.Expect(appliedDigest(ds)).To(Equal((&inventory{parent: parent}).recordedDigest(agentsID)))
+}
+
+func TestTakeSnapshotKeepsTheTimeFromWhichAReleaseEvicts(t *testing.T) {
+	g, parent := NewWithT(t), &corev1.ConfigMap{}
+	readStored(g, "v0.1.16/applyset.yaml", parent)
+	stored := parent.Annotations["5spot.finos.org/evicts-since"]
+	live := fake.NewClientBuilder().WithObjects(parent).Build()
+
+	snapshot, err := takeSnapshot(t.Context(), live)
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(snapshot.evictsSince.UTC().Format(time.RFC3339)).To(Equal(stored), "after an upgrade, earlier Pods would stay without Aether")
+	g.Expect(getParent(t.Context(), live)).To(HaveField("Annotations", HaveKeyWithValue("5spot.finos.org/evicts-since", stored)), "a rollback needs this time")
 }
 
 func readStored(g Gomega, file string, object any) {

@@ -385,3 +385,20 @@ func TestTimedOutMachineOfAReleaseBecomesAWarningThatNamesItsPod(t *testing.T) {
 			HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", "DrainTimedOut"), HaveField("Message", ContainSubstring("Pod default/"+machine.Name))))
 	})
 }
+
+// The Cluster has no control plane. The release drains the only Node of the pool, and a disruption budget blocks that drain.
+func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
+	g := NewWithT(t)
+	machine := readStored(t, "v0.1.16/draining-machine", &clusterv1.Machine{})
+	g.Expect(scaledown.ShutdownOf(machine)).To(And(
+		HaveField("Stage", scaledown.Draining), HaveField("Attempt.Message", ContainSubstring("disruption budget"))))
+	s := loadPool(t, "v0.1.16/draining", machine)
+	g.Expect(pool.Of(s.pool).State().ManagerDrains()).To(BeTrue())
+	stored := maps.Clone(s.pool.Annotations)
+
+	started := scaledown.CurrentDrain(machine).Started
+	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
+	g.Expect(s.sizeAt(started.Add(time.Minute))).To(Equal("1"), "an upgrade must not delete the host with its Pod")
+	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
+	g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the state of the drain")
+}

@@ -61,3 +61,14 @@ func TestForReadsTheNodeOfEachRelease(t *testing.T) {
 		})
 	}
 }
+
+func TestIsHeldAutomaticallyRecognizesTheHoldOfARelease(t *testing.T) {
+	g, node := NewWithT(t), &corev1.Node{}
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.16/held-node.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(yaml.UnmarshalStrict(data, node)).To(Succeed())
+
+	g.Expect(IsHeldAutomatically(node)).To(BeTrue(), "after an upgrade, the Node could stay held")
+	g.Expect(IsHeldOnRequest(node)).To(BeFalse())
+	g.Expect(node.Spec.Taints).To(ContainElement(AutomaticHold()), "a rollback must recognize the hold")
+}
