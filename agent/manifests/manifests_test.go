@@ -200,7 +200,7 @@ func TestUpdatesNeedNoRoomForAnotherPod(t *testing.T) {
 	g.Expect(class.PreemptionPolicy).To(HaveValue(Equal(corev1.PreemptNever)))
 }
 
-// The manifests of earlier releases start their agent beside the running one, as in a rollback.
+// With a patch that sets maxSurge, a new agent starts beside the running one.
 func TestDaemonSetReservesNoHostPort(t *testing.T) {
 	g := NewWithT(t)
 	pod := get[*appsv1.DaemonSet](g, render(g, files(g), manifests.Base), daemonSet).Spec.Template.Spec

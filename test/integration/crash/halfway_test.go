@@ -24,7 +24,6 @@ import (
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	"k8s.io/utils/ptr"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
@@ -76,10 +75,6 @@ func isTerminated(sm *v1alpha1.ScheduledMachine) func() bool {
 	return func() bool { return get(sm) && sm.Status.Phase == v1alpha1.PhaseTerminated && len(leftOf(sm)) == 0 }
 }
 
-func hasInitialTaints(machine *clusterv1.Machine) bool {
-	return get(machine) && machine.Annotations[v1alpha1.InitialTaintsAnnotation] != ""
-}
-
 var _ = Describe("A manager killed halfway through creation", func() {
 	DescribeTable("adopts the partly created objects, or deletes them if they are no longer wanted", func(prefix string, first, next program) {
 		row, last := map[string]halfway{}, map[string]func([]string) bool{}
@@ -104,11 +99,6 @@ var _ = Describe("A manager killed halfway through creation", func() {
 			row[sm.Name].meanwhile(sm)
 		}
 
-		hadRecord := map[string]bool{}
-		for _, sm := range sms {
-			hadRecord[sm.Name] = hasInitialTaints(machineOf(sm))
-		}
-
 		g.lift()
 		next()
 		for _, sm := range sms {
@@ -122,12 +112,7 @@ var _ = Describe("A manager killed halfway through creation", func() {
 				expectMade(sm, 1)
 				expectTainted(sm)
 				taintedOnce(sm, 1)
-				if hadRecord[sm.Name] && !hasInitialTaints(machineOf(sm)) {
-					Expect(prefix).To(Equal("rollback"), "only a release that does not know the annotation may remove it")
-					Expect(updatesOf(machineOf(sm))).To(Equal(1), "Machine %s", sm.Name)
-				} else {
-					expectUntouched(machineOf(sm))
-				}
+				expectUntouched(machineOf(sm))
 			}
 		}
 		expectNoOrphans()

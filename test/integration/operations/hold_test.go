@@ -21,7 +21,6 @@ package operations_test
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -103,19 +102,12 @@ func (h k0sHost) join() {
 	h.expectOpen()
 }
 
-// withoutInitialTaints leaves out a record that an upgrade adds to a starting Machine, and that a rollback removes.
-func withoutInitialTaints(annotations map[string]string) map[string]string {
-	others := maps.Clone(annotations)
-	delete(others, v1alpha1.InitialTaintsAnnotation)
-	return others
-}
-
 // snapshot returns the parts of the Machine and of its K0sWorkerConfig that no version of the manager may change.
 func (h k0sHost) snapshot() []any {
 	GinkgoHelper()
 	machine := expectations.Get(ctx, env.Client, machineNamed(h.sm.Name))(Default)
 	config := h.config()
-	return []any{machine.UID, withoutInitialTaints(machine.Annotations), machine.Spec, config.GetUID(), config.GetAnnotations(), config.Object["spec"]}
+	return []any{machine.UID, machine.Annotations, machine.Spec, config.GetUID(), config.GetAnnotations(), config.Object["spec"]}
 }
 
 var _ = It("An upgrade and a rollback keep held Machines with a K0sWorkerConfig unchanged and up to date", func() {

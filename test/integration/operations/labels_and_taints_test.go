@@ -153,7 +153,6 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 		})))
 	sm := expectations.Create(ctx, env.Client, environment.Follower(cluster.Name, name, "batch", environment.AlwaysOpen()), func(sm *v1alpha1.ScheduledMachine) {
 		sm.Spec.GracefulShutdownTimeout = "0s"
-		sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "5m", "30m" // The CRD of the earlier release stores these defaults.
 	})
 	expectTaintsOfPool := func() {
 		GinkgoHelper()
@@ -172,8 +171,7 @@ var _ = It("An upgrade and a rollback change no running follower", func() {
 		runManager(version)
 
 		expectTaintsOfPool()
-		Expect(machine(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec", before.Spec),
-			HaveField("Annotations", WithTransform(withoutInitialTaints, Equal(withoutInitialTaints(before.Annotations))))))
+		Expect(machine(Default)).To(And(HaveField("UID", before.UID), HaveField("Spec", before.Spec), HaveField("Annotations", before.Annotations)))
 		Expect(nodeNamed(name)(Default).Spec).To(Equal(node.Spec))
 	}
 	expectTaintsOfPool()
