@@ -1,0 +1,87 @@
+//go:build extended
+
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package operations_test
+
+import (
+	"strings"
+
+	. "github.com/onsi/ginkgo/v2"
+	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+)
+
+var _ = It("The changelog's command lists the objects that need a step for v0.1.16, and no others", func() {
+	start(environment.Options{})
+	inNamespace := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
+	}
+	addHost := func(name string, change func(*v1alpha1.ScheduledMachineSpec)) {
+		sm := environment.ScheduledMachine(clusterName, name)
+		change(&sm.Spec)
+		create(env.Client, sm)
+	}
+
+	daysOff := []v1alpha1.Exception{{From: "2030-01-01", To: "2030-01-01", Start: "12:00", Active: new(false)}}
+	create(env.Client, &v1alpha1.SharedSchedule{ObjectMeta: inNamespace("holidays"), Spec: v1alpha1.Schedule{Timezone: "Europe/Berlin", Exceptions: daysOff}})
+	addHost("plain", func(*v1alpha1.ScheduledMachineSpec) {})
+	addHost("zero", func(s *v1alpha1.ScheduledMachineSpec) { s.NodeVolumeDetachTimeout = "0m0s" })
+	addHost("defaulted", func(s *v1alpha1.ScheduledMachineSpec) { s.NodeDrainTimeout = "5m" })
+	addHost("days-off", func(s *v1alpha1.ScheduledMachineSpec) {
+		s.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: "holidays"}}
+	})
+	addHost("on-demand", func(s *v1alpha1.ScheduledMachineSpec) { s.Schedule = v1alpha1.Schedule{OnDemand: true} })
+	addHost("other-zone", func(s *v1alpha1.ScheduledMachineSpec) {
+		s.Schedule.ExceptionsFrom = []v1alpha1.ScheduleReference{{Name: "holidays"}}
+	})
+	addHost("own-zone", func(s *v1alpha1.ScheduledMachineSpec) {
+		s.Schedule.ExceptionsFrom = []v1alpha1.ScheduleReference{{Name: "holidays", KeepTimezone: new(false)}}
+	})
+	addHost("gap", func(s *v1alpha1.ScheduledMachineSpec) {
+		s.Schedule = v1alpha1.Schedule{Windows: []v1alpha1.Window{{Days: []string{"mon-sun"}, Start: "00:00", End: "23:59"}}}
+	})
+	addHost("startup", func(s *v1alpha1.ScheduledMachineSpec) {
+		s.NodeTaints = environment.ParseTaints("example.com/not-ready:NoSchedule")
+	})
+
+	addon := &v1alpha1.AetherAddon{ObjectMeta: inNamespace("surge")}
+	addon.Spec.Patches = []v1alpha1.Patch{{Patch: "{kind: DaemonSet, metadata: {name: aether-agent}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 1}}}}"}}
+	create(env.Client, addon)
+	create(env.Client, environment.MachineDeployment("imported", "office", templates, 0))
+	run(`kubectl patch machinedeployment office --subresource status --type merge -p 'status: {conditions: [{type: ScheduleAtRisk, status: "True", ` +
+		`reason: ` + pool.ProviderSkipsDrainReason + `, message: "", lastTransitionTime: "2027-01-01T00:00:00Z"}]}'`)
+
+	run("ln -s " + must(binaries.Repository()) + "/hack .")
+	output := outputOf(must(doctest.Scripts("CHANGELOG.md", "v0.1.16"))[0])
+	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(output, environment.Namespace+"/", "")), "\n")).To(ConsistOf(
+		"ScheduledMachine zero has a timeout of 0s, which will mean no limit",
+		"ScheduledMachine defaulted has the drain timeout 5m, which may be the earlier default",
+		"ScheduledMachine days-off has only days off, and will be invalid",
+		"ScheduledMachine other-zone will read the times of holidays in Europe/Berlin",
+		"ScheduledMachine gap may have a gap of one minute, which will be closed",
+		"ScheduledMachine startup will lose the taint example.com/not-ready",
+		"AetherAddon surge has a patch that the workload cluster may reject",
+		"MachineDeployment office reports ProviderSkipsDrain",
+	))
+})
