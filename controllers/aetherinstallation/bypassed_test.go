@@ -54,6 +54,10 @@ type podLister struct {
 	err   error
 }
 
+func (*podLister) Get(context.Context, client.ObjectKey, client.Object, ...client.GetOption) error {
+	return nil
+}
+
 func (l *podLister) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
 	l.lists++
 	list.(*corev1.PodList).Items = []corev1.Pod{

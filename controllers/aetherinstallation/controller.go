@@ -53,6 +53,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 const controllerName = "aetherinstallation"
@@ -86,6 +87,7 @@ type Reconciler struct {
 	states sync.Map
 
 	progress status.Combiner
+	evictor  eviction.Evictor
 }
 
 // clusterState is the in-memory state for one workload cluster. All of it is rebuilt after a restart.

@@ -42,8 +42,8 @@ type firstEviction struct {
 //
 // A false report must not cause a series of evictions. A Pod therefore stays if it is younger than the agent's readiness, or
 // than an earlier eviction on its Node in this boot, because it may be a replacement.
-func (r *Reconciler) evictOvertakingPods(ctx context.Context, s *scope, node string, bypassed []corev1.Pod, agentReady, now time.Time) (remaining []string, needsRetry bool, err error) {
-	first, hasEvicted := s.state.bypassed.evictions[node]
+func (r *Reconciler) evictOvertakingPods(ctx context.Context, s *scope, node *corev1.Node, bypassed []corev1.Pod, agentReady, now time.Time) (remaining []string, needsRetry bool, err error) {
+	first, hasEvicted := s.state.bypassed.evictions[node.Name]
 
 	var overtaking []corev1.Pod
 	for i := range bypassed {
@@ -53,7 +53,7 @@ func (r *Reconciler) evictOvertakingPods(ctx context.Context, s *scope, node str
 
 		switch {
 		case isCandidate && agentReady.IsZero():
-			needsRetry = needsRetry || eviction.LosesNothing(pod)
+			needsRetry = needsRetry || eviction.LosesNothing(pod, node, now)
 		case isCandidate && !pod.CreationTimestamp.After(agentReady):
 			overtaking = append(overtaking, *pod)
 			continue
@@ -61,14 +61,18 @@ func (r *Reconciler) evictOvertakingPods(ctx context.Context, s *scope, node str
 		remaining = append(remaining, client.ObjectKeyFromObject(pod).String())
 	}
 
-	result, err := eviction.Early(ctx, r.Clusters, s.key, overtaking)
-	for _, pod := range result.Evicted {
-		r.Recorder.Eventf(s.installation, corev1.EventTypeNormal, v1alpha1.EarlyPodEvictedEvent, "Evicted Pod %s, which started on Node %s without Aether", pod, node)
+	installation := s.installation.DeepCopy()
+	result, err := r.evictor.Evict(ctx, r.Clusters, eviction.Request{Cluster: s.key, Node: node, Pods: overtaking, Now: now, OnEviction: func(pod string) {
+		r.Recorder.Eventf(installation, corev1.EventTypeNormal, v1alpha1.EarlyPodEvictedEvent, "Evicted Pod %s, which started on Node %s without Aether", pod, node.Name)
+	}})
+
+	mayHaveEvicted := len(result.Evicted)+len(result.Unanswered) > 0
+	if mayHaveEvicted && !hasEvicted {
+		s.state.bypassed.evictions[node.Name] = firstEviction{boot: s.state.nodes.boots[node.Name], at: now.Truncate(time.Second)}
 	}
-	if len(result.Evicted) > 0 && !hasEvicted {
-		s.state.bypassed.evictions[node] = firstEviction{boot: s.state.nodes.boots[node], at: now.Truncate(time.Second)}
-	}
-	return slices.Concat(remaining, result.Kept, result.Refused), needsRetry || len(result.Refused) > 0, err
+
+	blocked := slices.Concat(result.Refused, result.Unanswered)
+	return slices.Concat(remaining, result.Kept, blocked), needsRetry || len(blocked) > 0, err
 }
 
 // startedUnderEviction reports whether a Pod first ran after the installation, and got its current sandbox under a release

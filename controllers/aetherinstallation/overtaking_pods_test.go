@@ -44,6 +44,7 @@ type lateAgent struct {
 	ctx       context.Context
 	now       time.Time
 	s         *scope
+	node      *corev1.Node
 	db, agent *corev1.Pod
 	// refusal is the answer to each eviction, and evictions counts those that have succeeded.
 	refusal   error
@@ -57,9 +58,10 @@ func newLateAgent(t *testing.T) *lateAgent {
 	installed := l.now.Add(-24 * time.Hour)
 	l.s.state.nodes = nodeSummary{boots: map[string]string{"a": "first"}, installedAt: installed, evictsSince: installed}
 
+	l.node = &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
 	l.db = &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db", OwnerReferences: []metav1.OwnerReference{{Kind: "StatefulSet", Controller: new(true)}}},
-		Spec:       corev1.PodSpec{RestartPolicy: corev1.RestartPolicyAlways},
+		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "db", OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "StatefulSet", Controller: new(true)}}},
+		Spec:       corev1.PodSpec{Volumes: []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}},
 	}
 	l.agent = &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "agent", Labels: map[string]string{agent.NameLabel: agent.Name}}}
 	l.createPod(l.now.Add(-time.Minute))
@@ -82,7 +84,7 @@ func (l *lateAgent) setAgentReady(at time.Time) {
 
 // report lets the agent name the given Pods, and returns the message of PodsBypassed.
 func (l *lateAgent) report(names string) string {
-	remote := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+	remote := fake.NewClientBuilder().WithObjects(l.node.DeepCopy()).WithInterceptorFuncs(interceptor.Funcs{
 		List: func(_ context.Context, _ client.WithWatch, list client.ObjectList, _ ...client.ListOption) error {
 			list.(*corev1.PodList).Items = []corev1.Pod{*l.db, *l.agent}
 			return nil
@@ -113,7 +115,10 @@ func TestCheckReportsEvictsOnlyPodsThatHaveOvertakenTheAgent(t *testing.T) {
 		"a Pod that an earlier release has reported":            {func(l *lateAgent) { l.s.state.nodes.evictsSince = l.now }, false},
 		"an older Pod that has restarted after the upgrade":     {func(l *lateAgent) { l.s.state.nodes.evictsSince = l.now; l.restartSandbox(l.now) }, true},
 		"a Pod that is younger than the readiness of its agent": {func(l *lateAgent) { l.setAgentReady(l.now.Add(-time.Hour)) }, false},
-		"a Job's Pod": {func(l *lateAgent) { l.db.Spec.RestartPolicy = corev1.RestartPolicyNever }, false},
+		"a Job's Pod": {func(l *lateAgent) { l.db.OwnerReferences[0].Kind = "Job" }, false},
+		"a Pod whose Node has got a taint that keeps it from its volume": {func(l *lateAgent) {
+			l.node.Spec.Taints = []corev1.Taint{{Key: "team", Effect: corev1.TaintEffectNoSchedule}}
+		}, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			l := newLateAgent(t)

@@ -89,7 +89,7 @@ var Reasons = []struct {
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Warning}, []string{"StartupKeyDeclared"}},
 	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
-	{Rule{Health: Warning}, []string{"PodsBypassed"}},
+	{Rule{Health: Warning}, []string{"EarlyPodsRemain", "PodsBypassed"}},
 	// A user has asked for these, so they raise no alert. A pause raises one while it delays something.
 	{Rule{Health: Warning}, []string{"Paused", "ScaledByOthers"}},
 	{Rule{Health: Warning, WhileDelaying: Problem}, []string{"SchedulePaused"}},

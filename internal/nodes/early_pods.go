@@ -30,8 +30,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/replicas"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -40,110 +41,128 @@ import (
 
 const (
 	// earlyPodsDelay is the time from a late taint until the Node's Pods are checked. It lets the bindings arrive that the
-	// scheduler chose before it saw the taint. The Nodes of one Cluster share a list of Pods for sharedPodsMaxAge, which
-	// is shorter, so that each Node's list is at least two seconds younger than its taint.
-	earlyPodsDelay   = 5 * time.Second
-	sharedPodsMaxAge = 3 * time.Second
-	// maxSharedPods limits the shared list. In a cluster with more Pods, a list for each Node is cheaper.
-	maxSharedPods = 2000
-	// evictionRetryDelay is the time between two attempts to evict a Pod.
-	evictionRetryDelay = 30 * time.Second
+	// scheduler chose before it saw the taint.
+	earlyPodsDelay = 5 * time.Second
+	// recheckInterval is the time between two checks of a Node on which early Pods remain.
+	recheckInterval = 30 * time.Second
+	// slowRecheckInterval replaces it while evictions are running, so that the Warning soon omits the evicted Pods.
+	slowRecheckInterval = 10 * time.Second
 )
 
-// earlyPodChecks holds the progress of the Nodes that have late taints. The zero value is ready to use.
-type earlyPodChecks struct {
-	nodes memo.Expiring[types.UID, earlyPodCheck]
-	// shared holds the early Pods of each Node that had late taints at the time of the list.
-	shared memo.Reads[client.ObjectKey, map[types.UID][]corev1.Pod]
-}
-
+// earlyPodCheck is the last result for a Node that has late taints, and the time of its next check.
 type earlyPodCheck struct {
+	report.EarlyPods
 	due time.Time
-	// warning is the last Warning about the Pods that remain.
-	warning string
 }
 
-// evictEarlyPods evicts the Pods that have reached a new Node before its taints, and then removes the Node's late-taints
-// annotation. It returns the delay until its next attempt, or zero. A failure does not affect the status of the taints.
-func (k *Keeper) evictEarlyPods(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, now time.Time) time.Duration {
-	if !hasLateTaints(node) {
-		return 0
+// checkEarlyPods evicts the Pods that have reached a Node before its taints, and reports those that remain. Once there is
+// none, it removes the Node's late-taints annotation. wasWritten is true if this reconcile has changed the Node.
+func (k *Keeper) checkEarlyPods(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, wasWritten bool, now time.Time) report.EarlyPods {
+	if node.Annotations[v1alpha1.LateTaintsAnnotation] == "" {
+		return report.EarlyPods{IsKnown: true}
 	}
 
-	check, isKnown := k.earlyPods.nodes.Get(node.UID)
-	if !isKnown {
+	check, isScheduled := k.earlyPods.Get(node.UID)
+	if !isScheduled || wasWritten {
 		check.due = now.Add(earlyPodsDelay)
 	}
-	defer func() { k.earlyPods.nodes.Set(node.UID, check, 10*evictionRetryDelay) }()
+
 	if now.Before(check.due) {
-		return check.due.Sub(now)
+		check.RecheckAfter = check.due.Sub(now)
+	} else {
+		check = k.repair(ctx, req, in, node, check, now)
 	}
-
-	isFinished := false
-	result := k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
-		isFinished, err = k.checkPods(ctx, in, node, &check, now)
-		return err
-	})
-	if result.Err != nil {
-		ctrl.LoggerFrom(ctx).Error(result.Err, "Failed to evict the Pods that came before the taints; will retry", "Node", klog.KObj(node))
-	}
-	if result.Outcome == workload.Waiting && result.Err == nil {
-		return result.RetryAfter
-	}
-
-	check.due = now.Add(evictionRetryDelay) // After a success too, because the cache can still show the annotation.
-	if isFinished {
-		return 0
-	}
-	return evictionRetryDelay
+	k.earlyPods.Set(node.UID, check, 10*recheckInterval)
+	return check.EarlyPods
 }
 
-func hasLateTaints(node *corev1.Node) bool {
-	return node.Annotations[v1alpha1.LateTaintsAnnotation] != ""
-}
-
-// checkPods makes one attempt to evict the early Pods of a Node. It reports whether no further attempt is needed.
-func (k *Keeper) checkPods(ctx context.Context, in decide.Input, node *corev1.Node, check *earlyPodCheck, now time.Time) (isFinished bool, err error) {
+// repair makes one attempt to evict the early Pods of a Node.
+func (k *Keeper) repair(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, last earlyPodCheck, now time.Time) earlyPodCheck {
 	cluster := client.ObjectKeyFromObject(in.Cluster)
-	early, err := k.listEarlyPods(ctx, cluster, node, now)
-	if err != nil {
-		return false, fmt.Errorf("listing the Pods of Node %s: %w", node.Name, err)
+	var early []corev1.Pod
+	listed := k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
+		early, err = k.listEarlyPods(ctx, cluster, node)
+		if err != nil || len(early) > 0 {
+			return err
+		}
+		return k.Clusters.Do(ctx, cluster, func(live client.Client) error { return removeLateTaintsAnnotation(ctx, live, node) })
+	})
+
+	late := describeLateTaints(node)
+	switch {
+	case listed.Failed():
+		return warnAbout(fmt.Sprintf("Pods may have reached Node %s before the taint %s, and cannot be checked. %s", node.Name, late, listed.Message), now, recheckInterval)
+	case listed.Outcome != workload.Done:
+		last.RecheckAfter = earlyPodsDelay
+		return last
+	case len(early) == 0: // The next check is not due at once, because the cache can still show the annotation.
+		return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true}, due: now.Add(recheckInterval)}
 	}
 
-	late := taints.Join(decide.LateTaints(node), ", ")
-	result, err := eviction.Early(ctx, k.Clusters, cluster, early)
-	for _, pod := range result.Evicted {
-		k.Recorder.Eventf(in.Object, corev1.EventTypeNormal, v1alpha1.EarlyPodEvictedEvent, "Evicted Pod %s, which reached Node %s before the taint %s", pod, node.Name, late)
-	}
+	// The evictions do not use the Cluster's share of workers, which the taints of other Nodes need.
+	object := in.Object.DeepCopyObject()
+	result, err := k.evictor.Evict(ctx, k.Clusters, eviction.Request{Cluster: cluster, Node: node, Pods: early, Now: now, OnEviction: func(pod string) {
+		k.Recorder.Eventf(object, corev1.EventTypeNormal, v1alpha1.EarlyPodEvictedEvent, "Evicted Pod %s, which reached Node %s before the taint %s", pod, node.Name, late)
+	}})
 	if err != nil {
-		return false, err
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to evict the Pods that came before the taints; will retry", "Node", klog.KObj(node))
 	}
 
 	warning := describeRemaining(node, late, result)
-	if warning != "" && warning != check.warning {
-		k.Recorder.Event(in.Object, corev1.EventTypeWarning, v1alpha1.EarlyPodsRemainEvent, warning)
-		check.warning = warning
+	if warning == "" || len(result.Unanswered) > 0 {
+		return warnAbout(warning, now, slowRecheckInterval)
 	}
-	if len(result.Refused) > 0 {
-		return false, nil
+	return warnAbout(warning, now, recheckInterval)
+}
+
+func warnAbout(warning string, now time.Time, recheckAfter time.Duration) earlyPodCheck {
+	return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true, Warning: warning, RecheckAfter: recheckAfter}, due: now.Add(recheckAfter)}
+}
+
+func (k *Keeper) listEarlyPods(ctx context.Context, cluster client.ObjectKey, node *corev1.Node) ([]corev1.Pod, error) {
+	list := &corev1.PodList{}
+	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {
+		return live.List(ctx, list, client.MatchingFields{"spec.nodeName": node.Name})
+	})
+	if err != nil {
+		return nil, err
 	}
 
-	err = k.Clusters.Do(ctx, cluster, func(live client.Client) error { return removeLateTaintsAnnotation(ctx, live, node) })
-	return err == nil, err
+	early, earlyIfSpare := decide.EarlyPods(node, list.Items)
+	for i := range earlyIfSpare {
+		isSpare, err := replicas.IsSpare(ctx, k.Clusters, cluster, &earlyIfSpare[i])
+		if err != nil {
+			return nil, err
+		}
+		if isSpare {
+			early = append(early, earlyIfSpare[i])
+		}
+	}
+	return early, nil
+}
+
+func describeLateTaints(node *corev1.Node) string {
+	var late []v1alpha1.NodeTaint
+	for _, t := range decide.LateTaints(node) {
+		late = append(late, t.NodeTaint)
+	}
+	return taints.Join(late, ", ")
 }
 
 // describeRemaining returns the Warning about the early Pods that are still on a Node, or "".
 func describeRemaining(node *corev1.Node, late string, result eviction.Result) string {
-	if len(result.Kept)+len(result.Refused) == 0 {
+	blocked := slices.Concat(result.Refused, result.Unanswered)
+	if len(result.Kept)+len(blocked) == 0 {
 		return ""
 	}
 
 	message := fmt.Sprintf("Pods reached Node %s before the taint %s, which they do not tolerate", node.Name, late)
 	if len(result.Kept) > 0 {
-		message += fmt.Sprintf(". These Pods stay, because an eviction could lose their work: %s. Delete them if they must not run there", status.JoinTruncated(result.Kept))
+		message += fmt.Sprintf(". These Pods stay, because an eviction could lose their work: %s. Delete them, or add the toleration to them", status.JoinTruncated(result.Kept))
 	}
-	if len(result.Refused) > 0 {
-		message += ". The manager keeps trying to evict these Pods, which a disruption budget or a webhook protects: " + status.JoinTruncated(result.Refused)
+	if len(blocked) > 0 {
+		slices.Sort(blocked)
+		message += ". The manager keeps trying to evict these Pods, which a disruption budget or a webhook protects: " + status.JoinTruncated(blocked)
 	}
 	return message
 }
@@ -153,44 +172,4 @@ func removeLateTaintsAnnotation(ctx context.Context, live client.Client, node *c
 	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:null}}}`, node.UID, v1alpha1.LateTaintsAnnotation)
 	err := live.Patch(ctx, node.DeepCopy(), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(taints.NewNodeFieldManager))
 	return client.IgnoreNotFound(err)
-}
-
-// listEarlyPods returns the early Pods of a Node. Nodes that have started together share one request.
-func (k *Keeper) listEarlyPods(ctx context.Context, cluster client.ObjectKey, node *corev1.Node, now time.Time) ([]corev1.Pod, error) {
-	byNode, err := k.earlyPods.shared.Get(ctx, cluster, memo.Freshness{MaxAge: sharedPodsMaxAge, Now: now}, func() (map[types.UID][]corev1.Pod, error) {
-		return k.listForAllNodes(ctx, cluster)
-	})
-	early, isShared := byNode[node.UID]
-	if err != nil || isShared {
-		return early, err
-	}
-
-	list, err := k.listPods(ctx, cluster, client.MatchingFields{"spec.nodeName": node.Name})
-	return decide.EarlyPods(node, list.Items), err
-}
-
-// listForAllNodes returns the early Pods of each Node that has late taints. It returns nil if there is only one such Node,
-// or if the cluster has too many Pods.
-func (k *Keeper) listForAllNodes(ctx context.Context, cluster client.ObjectKey) (map[types.UID][]corev1.Pod, error) {
-	all, _ := k.List(cluster)
-	waiting := slices.DeleteFunc(all, func(node corev1.Node) bool { return !hasLateTaints(&node) })
-	if len(waiting) <= 1 {
-		return nil, nil
-	}
-
-	list, err := k.listPods(ctx, cluster, client.Limit(maxSharedPods))
-	if err != nil || list.Continue != "" {
-		return nil, err
-	}
-
-	byNode := map[types.UID][]corev1.Pod{}
-	for i := range waiting {
-		byNode[waiting[i].UID] = decide.EarlyPods(&waiting[i], list.Items)
-	}
-	return byNode, nil
-}
-
-func (k *Keeper) listPods(ctx context.Context, cluster client.ObjectKey, option client.ListOption) (*corev1.PodList, error) {
-	list := &corev1.PodList{}
-	return list, k.Clusters.Do(ctx, cluster, func(live client.Client) error { return live.List(ctx, list, option) })
 }

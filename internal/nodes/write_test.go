@@ -135,7 +135,7 @@ func TestReconcileRemembersAContestedTaintUntilItsRemovalsEnd(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		in := fixtures.Input()
-		remote := fake.NewClientBuilder().WithObjects(fixtures.ReadyNode()).Build()
+		remote := withPodsByNode(fake.NewClientBuilder()).WithObjects(fixtures.ReadyNode()).Build()
 		k := newKeeper(remote)
 		run := func() time.Duration {
 			r, err := reconcileAndStore(t, k, in)
@@ -164,16 +164,24 @@ func TestReconcileRemembersAContestedTaintUntilItsRemovalsEnd(t *testing.T) {
 
 		for _, seconds := range []time.Duration{4, 8, 16, 32, 64, 128, 256, 300, 300} {
 			removeTaint()
-			g.Expect(run()).To(Equal(seconds * time.Second))
+			backoff := seconds * time.Second
+			if backoff > earlyPodsDelay { // The Pods are checked first, because the taint has just been restored.
+				g.Expect(run()).To(Equal(earlyPodsDelay))
+				<-time.After(earlyPodsDelay)
+				backoff -= earlyPodsDelay
+			}
+			g.Expect(run()).To(Equal(backoff))
 			g.Expect(conflict()).To(Equal(message))
 
-			<-time.After(seconds * time.Second)
+			<-time.After(backoff)
 			run()
 			g.Expect(fixtures.TaintKeys(storedNode(t, remote))).To(ConsistOf("workload"))
 			g.Expect(conflict()).To(Equal(message))
 		}
 
-		<-time.After(gate.ConflictMemory - time.Second)
+		<-time.After(earlyPodsDelay)
+		run()
+		<-time.After(gate.ConflictMemory - earlyPodsDelay - time.Second)
 		g.Expect(run()).To(Equal(time.Second))
 		g.Expect(conflict()).To(Equal(message))
 

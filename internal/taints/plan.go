@@ -60,8 +60,9 @@ type Plan struct {
 	// Owned is the complete new content of the applied-taints annotation, sorted by key and effect.
 	Owned []v1alpha1.NodeTaint
 
-	// Late is the complete new content of the late-taints annotation. If it is empty, the write removes that annotation.
-	Late []v1alpha1.NodeTaint
+	// Late and Since are the complete new contents of the late-taints and taints-since annotations. The write removes an
+	// annotation whose list is empty.
+	Late, Since []Dated
 
 	// RecordError is set if the applied-taints annotation cannot be parsed. The provider then treats the
 	// existing taints as owned by others. The error alone causes no write, so that an administrator can inspect

@@ -97,7 +97,10 @@ func applyConfiguration(node *corev1.Node, p Plan) *unstructured.Unstructured {
 
 	annotations := map[string]any{v1alpha1.AppliedTaintsAnnotation: encodeRecord(p.Owned, p.valueless)}
 	if len(p.Late) > 0 {
-		annotations[v1alpha1.LateTaintsAnnotation] = EncodeRecord(p.Late)
+		annotations[v1alpha1.LateTaintsAnnotation] = EncodeDated(p.Late)
+	}
+	if len(p.Since) > 0 {
+		annotations[v1alpha1.TaintsSinceAnnotation] = EncodeDated(p.Since)
 	}
 
 	return &unstructured.Unstructured{Object: map[string]any{

@@ -18,69 +18,113 @@ package decide
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// lateTaints returns the taints that Pods may have overtaken on a new Node. Only the Node's first write finds such taints,
-// so a running Node that gets a new taint keeps its Pods. Kubernetes itself evicts Pods for the effect NoExecute.
-func lateTaints(in Input, node *corev1.Node, plan taints.Plan) (late []v1alpha1.NodeTaint) {
-	if taints.WasApplied(node) {
-		return slices.DeleteFunc(LateTaints(node), func(t v1alpha1.NodeTaint) bool { return !slices.Contains(plan.Owned, t) })
-	}
+// assumedGap is how long a restored taint is assumed to have been missing, if the Node does not show since when it has had
+// that taint. v0.1.16 did not store the time.
+const assumedGap = time.Minute
 
-	acceptsPods := !gate.IsInitializing(node)
-	if !acceptsPods || !in.Initial.Predates(node) {
-		return nil
-	}
-
-	for _, taint := range plan.Added {
-		if corev1.TaintEffect(taint.Effect) == corev1.TaintEffectNoSchedule && slices.Contains(in.Initial.List, taint) {
-			late = append(late, taint)
-		}
-	}
-	return late
-}
-
-// LateTaints returns the taints that the Node's late-taints annotation lists. An invalid annotation lists none.
-func LateTaints(node *corev1.Node) []v1alpha1.NodeTaint {
-	late, _ := taints.DecodeRecord(node.Annotations[v1alpha1.LateTaintsAnnotation])
-	return late
-}
-
-// EarlyPods returns those of the Pods that run on a Node only because its taints were late.
-func EarlyPods(node *corev1.Node, pods []corev1.Pod) (early []corev1.Pod) {
-	var late []corev1.Taint
-	for _, t := range LateTaints(node) {
-		late = append(late, corev1.Taint{Key: t.Key, Value: t.Value, Effect: corev1.TaintEffect(t.Effect)})
-	}
-
-	for i := range pods {
-		pod := &pods[i]
-		if pod.Spec.NodeName != node.Name || eviction.HasEnded(pod) || gate.ToleratesAll(pod.Spec.Tolerations, late) {
+// dateTaints returns the content of the Node's late-taints and taints-since annotations after a plan.
+//
+// A taint is late if Pods may have overtaken it: the plan adds it to a new Node, or restores it. A running Node that gets a
+// new taint keeps its Pods. Kubernetes itself evicts Pods for the effect NoExecute.
+func dateTaints(in Input, s Snapshot, plan taints.Plan) (late, since []taints.Dated) {
+	for _, taint := range slices.Concat(plan.Owned, plan.Satisfied) {
+		if corev1.TaintEffect(taint.Effect) != corev1.TaintEffectNoSchedule {
 			continue
 		}
 
+		added, isNew := firstAdded(in, s, taint)
+		dated := taints.Dated{NodeTaint: taint, Since: added}
+		if !added.IsZero() || slices.Contains(plan.Satisfied, taint) { // No other record shows another owner's taint.
+			since = append(since, dated)
+		}
+
+		wasMissing := slices.Contains(plan.Added, taint) && !isNew
+		_, wasLate := findDated(LateTaints(s.Node), taint)
+		if wasMissing || wasLate {
+			late = append(late, dated)
+		}
+	}
+	return late, since
+}
+
+// firstAdded returns when a running Node got a taint, or zero if the Node should have had it from its start. isNew is true if
+// the Node gets it now.
+func firstAdded(in Input, s Snapshot, taint v1alpha1.NodeTaint) (_ time.Time, isNew bool) {
+	known := append(LateTaints(s.Node), taints.DecodeDated(s.Node.Annotations[v1alpha1.TaintsSinceAnnotation])...)
+	stored, isStored := findDated(known, taint)
+	wasApplied := slices.Contains(RecordedTaints(s.Node), taint)
+	isInitial := in.Initial.Predates(s.Node) && slices.Contains(in.Initial.List, taint)
+	now := s.Now.UTC().Truncate(time.Second) // The times of a Pod have whole seconds too.
+
+	switch {
+	case isStored:
+		return stored.Since, false
+	case isInitial && (wasApplied || !taints.WasApplied(s.Node)): // Otherwise, it was not declared for a while.
+		return time.Time{}, false
+	case wasApplied:
+		return now.Add(-assumedGap), false
+	default:
+		return now, true
+	}
+}
+
+func findDated(list []taints.Dated, taint v1alpha1.NodeTaint) (taints.Dated, bool) {
+	i := slices.IndexFunc(list, func(d taints.Dated) bool { return d.NodeTaint == taint })
+	if i < 0 {
+		return taints.Dated{}, false
+	}
+	return list[i], true
+}
+
+// LateTaints returns the taints that the Node's late-taints annotation lists. An invalid annotation lists none.
+func LateTaints(node *corev1.Node) []taints.Dated {
+	return taints.DecodeDated(node.Annotations[v1alpha1.LateTaintsAnnotation])
+}
+
+// EarlyPods returns those of a Node's Pods that run there only because a taint was late. It returns the Pods of the CNI and
+// of the cloud controller manager separately, because the hold gives way to them unless they are spare replicas.
+func EarlyPods(node *corev1.Node, pods []corev1.Pod) (early, earlyIfSpare []corev1.Pod) {
+	late := LateTaints(node)
+	for i := range pods {
+		pod := &pods[i]
+		hasOvertaken := slices.ContainsFunc(late, func(t taints.Dated) bool { return overtook(pod, t) })
 		namesItsNode := fields.Managers(pod, "spec", "nodeName").Len() > 0 // NoSchedule binds only the scheduler.
-		if !namesItsNode && !passesHold(&pod.Spec) {
+
+		switch {
+		case !hasOvertaken || namesItsNode || eviction.HasEnded(pod):
+		case tolerates(pod, v1alpha1.PendingTaint, taints.AutomaticHold().Value) || tolerates(pod, v1alpha1.PendingTaint, ""):
+		case startsNodes(pod):
+			earlyIfSpare = append(earlyIfSpare, *pod)
+		default:
 			early = append(early, *pod)
 		}
 	}
-	return early
+	return early, earlyIfSpare
 }
 
-// passesHold reports whether a Pod can reach a held Node too: it tolerates the pending taint, or the hold gives way to it,
-// as to the Pods of the CNI and of the cloud controller manager.
-func passesHold(pod *corev1.PodSpec) bool {
-	tolerates := func(key string) bool {
-		return gate.ToleratesAll(pod.Tolerations, []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}})
-	}
-	initializesNodes := slices.ContainsFunc(pod.Tolerations, func(t corev1.Toleration) bool { return t.Key == taints.CloudTaint })
-	return tolerates(v1alpha1.PendingTaint) || initializesNodes || (pod.HostNetwork && tolerates(corev1.TaintNodeNotReady))
+// overtook reports whether a Pod was bound while a taint should have kept it off.
+func overtook(pod *corev1.Pod, t taints.Dated) bool {
+	cameLater := t.Since.IsZero() || eviction.BoundAt(pod).After(t.Since)
+	return cameLater && !tolerates(pod, t.Key, t.Value)
+}
+
+// startsNodes reports whether a Pod looks like a part of the CNI or the cloud controller manager.
+func startsNodes(pod *corev1.Pod) bool {
+	initializesNodes := slices.ContainsFunc(pod.Spec.Tolerations, func(t corev1.Toleration) bool { return t.Key == taints.CloudTaint })
+	return initializesNodes || (pod.Spec.HostNetwork && tolerates(pod, corev1.TaintNodeNotReady, ""))
+}
+
+func tolerates(pod *corev1.Pod, key, value string) bool {
+	return gate.ToleratesAll(pod.Spec.Tolerations, []corev1.Taint{{Key: key, Value: value, Effect: corev1.TaintEffectNoSchedule}})
 }

@@ -33,7 +33,7 @@ func planFor(in Input, s Snapshot, hold Hold) taints.Plan {
 	plan := taints.ForWithOptions(s.Node, desiredTaints(in, s.Node), keep)
 	plan.Include(taints.Notify(in.Notices))
 	plan.Taints = withAetherTaint(s, plan)
-	plan.Late = lateTaints(in, s.Node, plan)
+	plan.Late, plan.Since = dateTaints(in, s, plan)
 	return plan
 }
 

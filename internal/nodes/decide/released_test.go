@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // The Node joined while v0.1.16 was down. That release has since tainted it, but a disruption budget keeps a wrong Pod there.
@@ -35,6 +36,6 @@ func TestLateTaintsReadsTheNodeOfARelease(t *testing.T) {
 	data, err := os.ReadFile("../../../hack/compatibility/released/stored/v0.1.16/late-node.yaml")
 	g.Expect(errors.Join(err, yaml.UnmarshalStrict(data, node))).To(Succeed())
 
-	g.Expect(decide.LateTaints(node)).To(ConsistOf(v1alpha1.NodeTaint{Key: "team", Value: "ci", Effect: "NoSchedule"}),
+	g.Expect(decide.LateTaints(node)).To(ConsistOf(taints.Dated{NodeTaint: v1alpha1.NodeTaint{Key: "team", Value: "ci", Effect: "NoSchedule"}}),
 		"after an upgrade, the wrong Pod would be forgotten")
 }

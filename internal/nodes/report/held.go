@@ -29,6 +29,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -50,22 +52,39 @@ func nodeHeld(in decide.Input, o Outcome, r Report, now time.Time) heldChange {
 	node := o.checkedNode()
 	isHeld := node != nil && isKeptWaiting(node)
 	isUnlinkedAndHeld := in.HoldUntilTainted && o.Last.Unlinked != nil && taints.IsHeldOnRequest(o.Last.Unlinked)
-	// A Node that the status already refers to may have joined before holdUntilTainted was set.
-	isNewAndNotHeld := r.NeverHeld && !in.IsReported(o.First.Node)
 
 	switch {
 	case isHeld || isUnlinkedAndHeld:
 		return held(in, holdCause(in, o.Last, r), now)
 	case o.Last.State == decide.Missing:
 		return heldChange{remove: true}
-	case in.HoldUntilTainted && isNewAndNotHeld:
-		return heldChange{set: missedHold(in, o.First.Node)}
 	case wasHeld && !r.Seen: // A Node that could not be read is assumed to be unchanged.
 		return held(in, holdCause(in, o.Last, r), now)
-	case wasHeld || !in.HoldUntilTainted:
+	default:
+		return notHeld(in, o, r)
+	}
+}
+
+// notHeld returns the change of the condition NodeHeld for a Node without the pending taint. The first case that matches wins.
+func notHeld(in decide.Input, o Outcome, r Report) heldChange {
+	last := conditions.Get(in.Object, v1alpha1.NodeHeldCondition)
+	lastReason := conditions.GetReason(in.Object, v1alpha1.NodeHeldCondition)
+	// A Node that the status already refers to may have joined before holdUntilTainted was set.
+	missesHold := in.HoldUntilTainted && r.NeverHeld && !in.IsReported(o.First.Node)
+	missedHoldEarlier := in.HoldUntilTainted && lastReason == v1alpha1.PendingTaintMissingReason
+	lastMayApply := missedHoldEarlier || lastReason == v1alpha1.EarlyPodsRemainReason
+
+	switch {
+	case missesHold || (missedHoldEarlier && o.EarlyPods.IsKnown):
+		missed := missedHold(in, o.First.Node)
+		missed.Message = status.Message(sentences.Join(missed.Message, o.EarlyPods.Warning))
+		return heldChange{set: missed}
+	case o.EarlyPods.Warning != "":
+		return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.EarlyPodsRemainReason, o.EarlyPods.Warning)}
+	case o.EarlyPods.IsKnown || !lastMayApply:
 		return heldChange{remove: true}
-	case r.Seen: // An earlier PendingTaintMissing still applies, so it gets the current observedGeneration.
-		return heldChange{set: conditions.Get(in.Object, v1alpha1.NodeHeldCondition).DeepCopy()}
+	case r.Seen: // The condition gets the current observedGeneration.
+		return heldChange{set: last.DeepCopy()}
 	default:
 		return heldChange{}
 	}

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
@@ -38,10 +39,10 @@ func heldMessage(in decide.Input) string {
 
 func TestOfReportsWhyANodeIsHeldAndWarnsAfterFiveMinutes(t *testing.T) {
 	for cause, setup := range map[string]func(*decide.Input, *decide.Snapshot){
-		"Node a is not Ready":          func(_ *decide.Input, s *decide.Snapshot) { s.Node.Status.Conditions = nil },
-		"key: Required value":          func(in *decide.Input, _ *decide.Snapshot) { in.Invalid = fixtures.Invalid },
-		"remove the conflicting taint": func(_ *decide.Input, s *decide.Snapshot) { fixtures.AddTaint(s.Node, "workload", "other") },
-		"because a pool is missing":    func(in *decide.Input, _ *decide.Snapshot) { in.HoldBecause = "a pool is missing" },
+		"Node a is not Ready":        func(_ *decide.Input, s *decide.Snapshot) { s.Node.Status.Conditions = nil },
+		"key: Required value":        func(in *decide.Input, _ *decide.Snapshot) { in.Invalid = fixtures.Invalid },
+		"give the conflicting taint": func(_ *decide.Input, s *decide.Snapshot) { fixtures.AddTaint(s.Node, "workload", "other") },
+		"because a pool is missing":  func(in *decide.Input, _ *decide.Snapshot) { in.HoldBecause = "a pool is missing" },
 		"propagation Always": func(_ *decide.Input, s *decide.Snapshot) {
 			s.Node.Annotations = map[string]string{taints.MachineTaintsAnnotation: v1alpha1.PendingTaint + ":NoSchedule"}
 		},
@@ -134,6 +135,32 @@ func TestOfRemovesNodeHeldIfTheNodeIsReleasedOrGone(t *testing.T) {
 
 			storeNode(&in, node)
 			g.Expect(stateOf(in, v1alpha1.NodeHeldCondition)).To(BeEmpty())
+		})
+	}
+}
+
+func TestOfWarnsAboutEarlyPodsUntilTheyAreKnownToBeGone(t *testing.T) {
+	const warning = "Pods reached Node a"
+	for reason, asksForHold := range map[string]bool{v1alpha1.EarlyPodsRemainReason: false, v1alpha1.PendingTaintMissingReason: true} {
+		t.Run(reason, func(t *testing.T) {
+			g, in := NewWithT(t), fixtures.Input()
+			in.HoldUntilTainted = asksForHold
+			o := succeeded(in, decide.Snapshot{Node: fixtures.ReadyNode()})
+			store(&in, o, now)
+			withoutPods := heldMessage(in)
+
+			o = succeeded(in, decide.Snapshot{Node: o.Last.Node})
+			found, restarted := o, o
+			found.EarlyPods = report.EarlyPods{IsKnown: true, Warning: warning}
+			for _, next := range []report.Outcome{found, restarted, {Result: unreachable}} {
+				store(&in, next, now)
+				g.Expect(stateOf(in, v1alpha1.NodeHeldCondition)).To(Equal("False/" + reason))
+				g.Expect(health.JudgeFaults(in.Object.GetConditions())).To(And(HaveField("Health", health.Warning), HaveField("Message", HaveSuffix(warning))))
+			}
+
+			o.EarlyPods.IsKnown = true
+			store(&in, o, now)
+			g.Expect(heldMessage(in)).To(Equal(withoutPods))
 		})
 	}
 }

@@ -92,6 +92,8 @@ type observedPool struct {
 	pauseMessage string
 	// taintFailure reports a Machine whose Node does not get the taints of the ClusterClass variable. It is usually empty.
 	taintFailure health.Finding
+	// earlyPods reports the Pods that have overtaken the taints of a Machine's Node. It is usually empty.
+	earlyPods health.Finding
 	// ignoredVariable warns that the schedule variable is set while its feature gate is off. It is usually empty.
 	ignoredVariable health.Finding
 	// unwatched explains that the manager's watch filter excludes the pool or its Cluster. It is usually empty. With

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
@@ -31,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -48,6 +50,7 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 	stored, _ := p.Taints()
 	d := p.DecideTaints(schedules, now, 0)
 	p.taints = slices.Concat(p.taints, stored.All())
+	p.earlyPods = findEarlyPods(machines)
 	p.tainted = map[string]string{v1alpha1.TaintOwnershipConflictReason: d.Conflict}
 	note := func(reason, message string) { p.tainted[reason] = cmp.Or(p.tainted[reason], message) }
 
@@ -78,6 +81,27 @@ func (p *observedPool) observeTaints(ctx context.Context, c client.Reader, now t
 		}
 	}
 	return errors.Join(err, machinesErr)
+}
+
+// findEarlyPods repeats the Warning of the first Machine whose Node has Pods that overtook its taints, and names the others.
+func findEarlyPods(machines []clusterv1.Machine) health.Finding {
+	messages := map[string]string{}
+	for i := range machines {
+		m := &machines[i]
+		if conditions.GetReason(m, v1alpha1.NodeHeldCondition) == v1alpha1.EarlyPodsRemainReason && m.DeletionTimestamp.IsZero() {
+			messages[m.Name] = conditions.GetMessage(m, v1alpha1.NodeHeldCondition)
+		}
+	}
+	if len(messages) == 0 {
+		return health.Finding{}
+	}
+
+	names := slices.Sorted(maps.Keys(messages))
+	message := messages[names[0]]
+	if len(names) > 1 {
+		message += ". The condition NodeHeld of these Machines names further Pods: " + status.JoinTruncated(names[1:])
+	}
+	return health.Of(v1alpha1.EarlyPodsRemainReason, message)
 }
 
 // ReadNodeFunc returns a Node, which must not be modified. The result has no name if the Node does not exist. known is

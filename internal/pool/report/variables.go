@@ -53,6 +53,8 @@ func (p *observedPool) observeTaintVariable(ctx context.Context, c client.Reader
 	}
 
 	machines, err := p.Machines(ctx, c)
+	p.earlyPods = findEarlyPods(machines)
+
 	var first string // The order of the Machines varies, and the message must not.
 	for i := range machines {
 		m := &machines[i]
@@ -125,6 +127,7 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		found := observed.taintFailure
 		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)
 		found.Raise(longHold)
+		found.Raise(observed.earlyPods)
 		found.Raise(observed.ignoredVariable)
 		found.Raise(health.OfDeclaredTaints(observed.taints))
 		return VariableReport{Finding: found}, err
@@ -132,6 +135,7 @@ func (r Reader) ReadVariables(ctx context.Context, p pool.Pool, cluster *cluster
 		longHold, err := findLongHold(ctx, r.Evaluator.Reader, p)
 		fault.Raise(observed.taintFailure)
 		fault.Raise(longHold)
+		fault.Raise(observed.earlyPods)
 		var kept History
 		if !observed.decision.IsSwitchedOff() {
 			kept.Last.LastFailedWindow = previous.Last.LastFailedWindow

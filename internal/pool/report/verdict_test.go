@@ -72,6 +72,10 @@ func (f *fixture) failTaintVariable(reason string) {
 	setCondition(f.machines[1], v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, reason, "the key is reserved")
 }
 
+func (f *fixture) keepEarlyPods() {
+	setCondition(f.machines[1], v1alpha1.NodeHeldCondition, metav1.ConditionFalse, v1alpha1.EarlyPodsRemainReason, "shop/db-0 stays")
+}
+
 func TestVerdictCoversTheFaultsThatReadyOmits(t *testing.T) {
 	risk := func(reason string) func(*fixture) {
 		return func(f *fixture) {
@@ -90,6 +94,14 @@ func TestVerdictCoversTheFaultsThatReadyOmits(t *testing.T) {
 		{"a startup key in the variable", func(f *fixture) {
 			f.setVariable(variables.NodeTaints, `[{"key": "node.cilium.io/agent-not-ready", "effect": "NoSchedule"}]`)
 		}, "True/AtDesiredSize", "Warning/StartupKeyDeclared"},
+		{"early Pods under a ScheduledPool's taint", func(f *fixture) {
+			f.sp.Spec.NodeTaints = []v1alpha1.NodeTaint{{Key: "team", Effect: "NoSchedule"}}
+			f.keepEarlyPods()
+		}, "Unknown/TaintsNotObserved", "Warning/EarlyPodsRemain"},
+		{"early Pods under the variable's taint", func(f *fixture) {
+			f.setVariable(variables.NodeTaints, `[{"key": "team", "effect": "NoSchedule"}]`)
+			f.keepEarlyPods()
+		}, "True/AtDesiredSize", "Warning/EarlyPodsRemain"},
 		{"a pause that delays nothing", func(f *fixture) { f.cluster.Spec.Paused = new(true) }, "True/AtDesiredSize", "Warning/SchedulePaused"},
 		{"a pause that keeps the pool running", func(f *fixture) {
 			f.cluster.Spec.Paused = new(true)

@@ -14,14 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package eviction evicts the Pods that came too early: those that reached a new Node before its taints, and those that
+// Package eviction evicts the Pods that came too early: those that reached a Node before its taints, and those that
 // started without Aether.
 package eviction
 
 import (
 	"context"
-	"errors"
-	"fmt"
+	"slices"
+	"sync"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
@@ -34,69 +35,135 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// safeToEvictAnnotation is the usual way for a Pod to state that an eviction would cost it work.
-const safeToEvictAnnotation = "cluster-autoscaler.kubernetes.io/safe-to-evict"
+// patience is how long a caller waits for the evictions of one Node. Slower ones continue without it.
+const patience = 2 * time.Second
 
-// HasEnded reports whether a Pod has finished or is terminating.
-func HasEnded(pod *corev1.Pod) bool {
-	return !pod.DeletionTimestamp.IsZero() || pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+// Evictor evicts the Pods of each Node in series. Concurrent requests conflict under one disruption budget, and can pass a
+// webhook that would allow only one of them. The zero value is ready to use.
+type Evictor struct {
+	// busy holds the UID of each Node whose evictions are running.
+	busy sync.Map
 }
 
-// LosesNothing reports whether a Pod can be evicted at any time: a controller replaces it, and it does not run to
-// completion. The controller of a static Pod is its Node, which would not restart it.
-func LosesNothing(pod *corev1.Pod) bool {
-	owner := metav1.GetControllerOfNoCopy(pod)
-	isReplaced := owner != nil && owner.Kind != "Node"
-	return isReplaced && pod.Spec.RestartPolicy == corev1.RestartPolicyAlways && pod.Annotations[safeToEvictAnnotation] != "false"
+// Request names the Pods of one Node that came too early.
+type Request struct {
+	Cluster client.ObjectKey
+	Node    *corev1.Node
+	Pods    []corev1.Pod
+	// Now is compared with the times of the Pods.
+	Now time.Time
+	// OnEviction receives the name of each evicted Pod, possibly after [Evictor.Evict] has returned.
+	OnEviction func(pod string)
 }
 
-// Result names the Pods of one call of [Early] as namespace/name. It omits those that were already gone.
+// Result names the Pods of a Request as namespace/name. It omits those that were already gone.
 type Result struct {
 	Evicted []string
-	// Kept holds the Pods that would lose work.
+	// Kept holds the Pods that could lose something.
 	Kept []string
-	// Refused holds the Pods whose eviction was rejected, usually by a disruption budget. A later attempt can succeed.
+	// Refused holds the Pods whose eviction has failed, usually because of a disruption budget.
 	Refused []string
+	// Unanswered holds the Pods whose eviction is still running, or waits for its turn.
+	Unanswered []string
 }
 
-// Early evicts those of the Pods that lose nothing. It stops at the first request that gets no answer, and then returns
-// the result so far together with the error.
-func Early(ctx context.Context, clusters workload.Clusters, cluster client.ObjectKey, pods []corev1.Pod) (result Result, err error) {
-	if len(pods) == 0 {
+// answer is the response to one eviction.
+type answer struct {
+	pod string
+	err error
+}
+
+// Evict evicts those of the Pods that lose nothing. A slow or failed eviction does not stop the others, and is no error,
+// because one webhook can cause it in a healthy cluster.
+func (e *Evictor) Evict(ctx context.Context, clusters workload.Clusters, r Request) (result Result, err error) {
+	var harmless []corev1.Pod
+	for i := range r.Pods {
+		if LosesNothing(&r.Pods[i], r.Node, r.Now) {
+			harmless = append(harmless, r.Pods[i])
+			result.Unanswered = append(result.Unanswered, nameOf(&r.Pods[i]))
+		} else {
+			result.Kept = append(result.Kept, nameOf(&r.Pods[i]))
+		}
+	}
+	if len(harmless) == 0 {
 		return result, nil
 	}
 
-	evictions, err := NewClient(ctx, clusters, cluster)
+	sender, err := NewClient(ctx, clusters, r.Cluster)
 	if err != nil {
 		return result, err
 	}
 
+	_, isBusy := e.busy.LoadOrStore(r.Node.UID, true)
+	if isBusy {
+		return result, nil
+	}
+
+	answers := make(chan answer, len(harmless))
+	go func() {
+		defer close(answers)
+		defer e.busy.Delete(r.Node.UID)
+		r.evictAll(ctx, sender, harmless, answers)
+	}()
+	result.collect(answers)
+	return result, nil
+}
+
+// evictAll sends one request for each Pod, unless the Pod has become too old while it waited for its turn.
+func (r Request) evictAll(ctx context.Context, sender Client, pods []corev1.Pod, answers chan<- answer) {
+	began := time.Now()
 	for i := range pods {
 		pod := &pods[i]
-		name := client.ObjectKeyFromObject(pod).String()
-		if !LosesNothing(pod) {
-			result.Kept = append(result.Kept, name)
+		if !LosesNothing(pod, r.Node, r.Now.Add(time.Since(began))) {
 			continue
 		}
 
-		log := ctrl.LoggerFrom(ctx, "Pod", klog.KObj(pod), "Node", klog.KRef("", pod.Spec.NodeName))
-		err := evictions.Send(ctx, pod, &policyv1.Eviction{
-			ObjectMeta:    metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
-			DeleteOptions: metav1.NewPreconditionDeleteOptions(string(pod.UID)), // A StatefulSet reuses the name.
-		})
-
-		var answer apierrors.APIStatus
-		switch {
-		case err == nil:
+		log := ctrl.LoggerFrom(ctx, "Pod", klog.KObj(pod), "Node", klog.KObj(r.Node))
+		err := evict(ctx, sender, pod)
+		if err == nil {
 			log.Info("Evicted a Pod that came too early")
-			result.Evicted = append(result.Evicted, name)
-		case apierrors.IsNotFound(err) || apierrors.IsConflict(err): // The Pod is gone, or was replaced.
-		case errors.As(err, &answer):
-			log.V(1).Info("The eviction of a Pod was rejected; will retry", "error", err.Error())
-			result.Refused = append(result.Refused, name)
-		default:
-			return result, fmt.Errorf("evicting Pod %s: %w", name, err)
+			r.OnEviction(nameOf(pod))
+		} else {
+			log.V(1).Info("Failed to evict a Pod that came too early", "error", err.Error())
+		}
+		answers <- answer{pod: nameOf(pod), err: err}
+	}
+}
+
+func evict(ctx context.Context, sender Client, pod *corev1.Pod) error {
+	ctx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
+	defer cancel()
+	return sender.Send(ctx, pod, &policyv1.Eviction{
+		ObjectMeta:    metav1.ObjectMeta{Namespace: pod.Namespace, Name: pod.Name},
+		DeleteOptions: metav1.NewPreconditionDeleteOptions(string(pod.UID)), // A StatefulSet reuses the name.
+	})
+}
+
+// collect adds the answers that arrive within the caller's patience.
+func (r *Result) collect(answers <-chan answer) {
+	timeout := time.After(patience)
+	for {
+		select {
+		case <-timeout:
+			return
+		case a, isOpen := <-answers:
+			if !isOpen {
+				return
+			}
+			r.add(a)
 		}
 	}
-	return result, nil
 }
+
+func (r *Result) add(a answer) {
+	r.Unanswered = slices.DeleteFunc(r.Unanswered, func(pod string) bool { return pod == a.pod })
+	switch {
+	case a.err == nil:
+		r.Evicted = append(r.Evicted, a.pod)
+	case apierrors.IsNotFound(a.err) || apierrors.IsConflict(a.err): // The Pod is gone, or was replaced.
+	default:
+		r.Refused = append(r.Refused, a.pod)
+	}
+}
+
+func nameOf(pod *corev1.Pod) string { return client.ObjectKeyFromObject(pod).String() }

@@ -19,13 +19,13 @@ package eviction_test
 import (
 	"context"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -35,26 +35,20 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
-func TestEarlyEvictsOnlyPodsThatLoseNothingAndContinuesAfterARefusal(t *testing.T) {
-	g := NewWithT(t)
-	pod := func(name, controller string, policy corev1.RestartPolicy) corev1.Pod {
-		p := corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name, UID: types.UID(name)}, Spec: corev1.PodSpec{RestartPolicy: policy}}
-		if controller != "" {
-			p.OwnerReferences = []metav1.OwnerReference{{Kind: controller, Controller: new(true)}}
-		}
-		return p
-	}
-	unsafe := pod("unsafe", "ReplicaSet", corev1.RestartPolicyAlways)
-	unsafe.Annotations = map[string]string{"cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}
-
+// evictorFor returns a function that evicts the Pods of a reserved Node, and a channel that receives the evicted ones. The
+// name of a Pod selects the answer to its eviction.
+func evictorFor(t *testing.T) (evict func(...corev1.Pod) (eviction.Result, error), evicted chan string) {
 	remote := fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
-		SubResourceCreate: func(_ context.Context, _ client.Client, _ string, o, request client.Object, _ ...client.SubResourceCreateOption) error {
-			g.Expect(request.(*policyv1.Eviction).DeleteOptions.Preconditions.UID).To(HaveValue(BeEquivalentTo(o.GetName())))
+		SubResourceCreate: func(ctx context.Context, _ client.Client, _ string, o, request client.Object, _ ...client.SubResourceCreateOption) error {
+			NewWithT(t).Expect(request.(*policyv1.Eviction).DeleteOptions.Preconditions.UID).To(HaveValue(BeEquivalentTo(o.GetName())))
 			switch o.GetName() {
 			case "protected":
 				return apierrors.NewTooManyRequests("The disruption budget cannot be computed", 3600)
 			case "gone":
 				return apierrors.NewNotFound(corev1.Resource("pods"), o.GetName())
+			case "slow":
+				<-ctx.Done()
+				return ctx.Err()
 			}
 			return nil
 		},
@@ -62,17 +56,39 @@ func TestEarlyEvictsOnlyPodsThatLoseNothingAndContinuesAfterARefusal(t *testing.
 	cluster := client.ObjectKey{Name: "workload"}
 	clusters := workloadtest.Connect(&workload.Nodes{}, cluster, remote).Clusters
 
-	g.Expect(eviction.Early(t.Context(), clusters, cluster, []corev1.Pod{
-		pod("protected", "ReplicaSet", corev1.RestartPolicyAlways),
-		pod("gone", "ReplicaSet", corev1.RestartPolicyAlways),
-		pod("db", "StatefulSet", corev1.RestartPolicyAlways),
-		pod("job", "Job", corev1.RestartPolicyOnFailure),
-		pod("bare", "", corev1.RestartPolicyAlways),
-		pod("static", "Node", corev1.RestartPolicyAlways),
-		unsafe,
-	})).To(Equal(eviction.Result{
-		Evicted: []string{"shop/db"},
-		Refused: []string{"shop/protected"},
-		Kept:    []string{"shop/job", "shop/bare", "shop/static", "shop/unsafe"},
-	}))
+	var evictor eviction.Evictor
+	evicted = make(chan string, 10)
+	node := nodeWith(corev1.Taint{Key: "team", Effect: corev1.TaintEffectNoSchedule})
+	return func(pods ...corev1.Pod) (eviction.Result, error) {
+		return evictor.Evict(t.Context(), clusters, eviction.Request{Cluster: cluster, Node: node, Pods: pods, Now: now, OnEviction: func(pod string) { evicted <- pod }})
+	}, evicted
+}
+
+func TestEvictSendsOnlyHarmlessEvictionsAndContinuesAfterARefusal(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		evict, _ := evictorFor(t)
+		NewWithT(t).Expect(evict(newPod("protected"), newPod("gone"), newPod("web"), newPod("job", ownedBy("batch/v1", "Job")))).To(Equal(eviction.Result{
+			Evicted:    []string{"shop/web"},
+			Refused:    []string{"shop/protected"},
+			Kept:       []string{"shop/job"},
+			Unanswered: []string{},
+		}))
+	})
+}
+
+func TestEvictGetsPastASlowEvictionWithoutAnErrorAndWithoutItsCaller(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, began := NewWithT(t), time.Now()
+		evict, evicted := evictorFor(t)
+		pods := []corev1.Pod{newPod("slow"), newPod("aging", boundBefore(5*time.Minute-time.Second)), newPod("web")}
+		for range 2 {
+			g.Expect(evict(pods...)).To(Equal(eviction.Result{Unanswered: []string{"shop/slow", "shop/aging", "shop/web"}}))
+			g.Expect(time.Since(began)).To(Equal(2*time.Second), "only the call that has begun the evictions waits")
+		}
+
+		g.Expect(<-evicted).To(Equal("shop/web"))
+		g.Expect(time.Since(began)).To(Equal(workload.RequestTimeout), "the requests stay in series")
+		synctest.Wait()
+		g.Expect(evicted).To(BeEmpty())
+	})
 }

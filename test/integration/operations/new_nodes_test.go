@@ -21,6 +21,8 @@ package operations_test
 import (
 	"time"
 
+	"sigs.k8s.io/cluster-api/util/conditions"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -86,6 +88,9 @@ var _ = It("An upgrade taints, holds and evicts nothing on running Nodes, even i
 
 	Consistently(taintsOfNodes).Should(Equal(before))
 	p.expectTaintedWithPods()
+	for _, o := range []conditions.Getter{expectations.Get(ctx, env.Client, p.sm)(Default), expectations.Get(ctx, env.Client, machineNamed(p.machines[1]))(Default)} {
+		Expect(conditions.Has(o, v1alpha1.NodeHeldCondition)).To(BeFalse(), "it would warn about the Pods")
+	}
 })
 
 func taintsOfNodes() map[string][]string {
@@ -121,7 +126,7 @@ var _ = DescribeTable("A starting Node stays held, and a running Node that gets 
 		return env.Backend.SetReady(client.ObjectKeyFromObject(workload.Cluster), starting.Name, true)
 	}).Should(Succeed())
 	Eventually(expectations.NodeTaints(ctx, workload.Client, starting.Name)).Should(ConsistOf(declaredTaint))
-	Expect(node(Default)).To(And(Not(Satisfy(taints.IsHeld)), HaveField("Annotations", Not(HaveKey(v1alpha1.LateTaintsAnnotation)))))
+	Eventually(node).Should(And(Not(Satisfy(taints.IsHeld)), HaveField("Annotations", Not(HaveKey(v1alpha1.LateTaintsAnnotation)))))
 },
 	Entry("through a move", func(target *environment.Environment) {
 		publish()
