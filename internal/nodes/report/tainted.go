@@ -97,7 +97,7 @@ func lacksNodeRef(in decide.Input) bool {
 func explainConflicts(d decide.Decision, conflicts []taints.Conflict) string {
 	message := joinConflicts(conflicts)
 	if !d.Plan.Complete() {
-		message += fmt.Sprintf(". Change the declared taint, or remove the conflicting taint from Node %s or from the Machine's spec.taints", d.Node.Name)
+		message += fmt.Sprintf(". Change the declared taint, or give the conflicting taint the declared value on Node %s or in the Machine's spec.taints", d.Node.Name)
 	}
 
 	problem := annotationProblem(d.Node)

@@ -47,7 +47,7 @@ func TestOfSetsNodeTaintedAndTheConflictFromTheNode(t *testing.T) {
 		"the ownership annotation is invalid":           {"1", "not JSON", "True", "True/Applied", "False/NoConflict", "5spot.finos.org/applied-taints", 0},
 		"the ownership annotation has an invalid entry": {"1", fmt.Sprintf(`[%s,{"key":"x","value":%q,"effect":"NoSchedule"}]`, applied, strings.Repeat("x", 64)), "True", "True/Applied", "False/NoConflict", "", 1},
 		"a taint was changed, and it is not Ready":      {"2", "[" + applied + "]", "False", "False/NodeNotReady", "True/TaintOwnershipConflict", "is not Ready", 1},
-		"another user has set another value":            {"2", "[]", "True", "False/TaintOwnershipConflict", "True/TaintOwnershipConflict", "remove the conflicting taint from Node a", 0},
+		"another user has set another value":            {"2", "[]", "True", "False/TaintOwnershipConflict", "True/TaintOwnershipConflict", "give the conflicting taint the declared value on Node a", 0},
 	} {
 		t.Run(what, func(t *testing.T) {
 			g := NewWithT(t)

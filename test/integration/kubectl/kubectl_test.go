@@ -108,7 +108,7 @@ var _ = Describe("A pool of a Cluster's topology", expectations.Periodic, func()
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node my-cluster-gpu-x7k2p-9w8dm-5mzkh has 1 of 2 declared taints.\n" +
-			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller changed it from \"batch\" to \"web\". In variable nodeTaints of MachineDeployment gpu, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node my-cluster-gpu-x7k2p-9w8dm-5mzkh workload:NoSchedule-\n" +
+			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller changed it from \"batch\" to \"web\". In variable nodeTaints of MachineDeployment gpu, set the taint to the value that it has on the Node, or delete the entry. Alternatively, overwrite the taint on the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node my-cluster-gpu-x7k2p-9w8dm-5mzkh workload=batch:NoSchedule --overwrite\n" +
 			"  gpu=a100:NoSchedule is present, applied by 5-Spot.\n"
 		Eventually(shown).WithArguments("5spot", "explain", machine.Name).Should(And(
 			HavePrefix("Problem: TaintOwnershipConflict. Machine "+name+" exists.\n"), HaveSuffix(want)))
@@ -140,7 +140,7 @@ var _ = Describe("A conflicting taint set by an administrator", func() {
 			"  The Machine is Ready.\n" +
 			"\n" +
 			"Node batch-worker has 1 of 2 declared taints.\n" +
-			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\". In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node batch-worker workload:NoSchedule-\n" +
+			"  Conflict: Taint workload:NoSchedule should have the value \"batch\", but another user or controller set it to \"web\". In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, overwrite the taint on the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig my-cluster -n default > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node batch-worker workload=batch:NoSchedule --overwrite\n" +
 			"  dedicated=ml:NoExecute is present, applied by 5-Spot.\n"
 		Expect(explained).To(And(HavePrefix("Problem: TaintOwnershipConflict. Machine batch-worker exists.\n"), HaveSuffix(want)))
 

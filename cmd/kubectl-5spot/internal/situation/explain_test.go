@@ -198,7 +198,7 @@ func TestNodeExplainsEachTaintState(t *testing.T) {
 			Node: node("True", both, workload("web"), dedicated, other("team"), other("machine"), other("aether.io/agent-not-ready"), other("node.kubernetes.io/unschedulable"), other("node.kubernetes.io/memory-pressure"))},
 			Answer{"Node n has 1 of 2 declared taints.", []string{
 				`Conflict: Taint workload:NoSchedule should have the value "batch", but another user or controller changed it from "batch" to "web". ` +
-					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig CLUSTER > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node n workload:NoSchedule-",
+					"In spec.nodeTaints, set the taint to the value that it has on the Node, or delete the entry. Alternatively, overwrite the taint on the Node. Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig CLUSTER > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node n workload=batch:NoSchedule --overwrite",
 				"dedicated=ml:NoExecute is present, applied by 5-Spot.",
 				"team:NoSchedule is also present: another user or controller set it, and 5-Spot never changes it.",
 				"machine:NoSchedule is also present: Cluster API manages it.",

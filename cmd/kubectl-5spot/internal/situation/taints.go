@@ -127,7 +127,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 			"The Node is held: %s keeps new Pods off it, at least until the Node is Ready and has all declared taints.", v1alpha1.PendingTaint)})
 	case taints.IsHeldAutomatically(node):
 		result = append(result, Taint{Text: fmt.Sprintf(
-			"The Node is held: %s keeps new Pods off it until it has all declared taints, but at most for a minute after it is Ready.", v1alpha1.PendingTaint)})
+			"The Node is held: %s keeps new Pods off it until it has all declared taints, but at most for a minute after it could accept Pods.", v1alpha1.PendingTaint)})
 	case gate.IsOpen(node):
 		result = append(result, Taint{Text: "The Node is not held at the moment, because it may need " + node.Annotations[v1alpha1.OpenForAnnotation] + "."})
 	}
@@ -157,7 +157,7 @@ func conflictRemedy(node string, declared Declaration, c taints.Conflict) string
 	if declared.namespace != "" {
 		cluster += " -n " + declared.namespace
 	}
-	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, remove the taint from the Node. "+
-		"Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig %s > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node %s %s:%s-",
-		declared.In, cluster, node, c.Key, c.Effect)
+	return fmt.Sprintf("In %s, set the taint to the value that it has on the Node, or delete the entry. Alternatively, overwrite the taint on the Node. "+
+		"Get the kubeconfig with `WORKLOAD=$(mktemp); clusterctl get kubeconfig %s > \"$WORKLOAD\"`, then run: kubectl --kubeconfig \"$WORKLOAD\" taint node %s %s --overwrite",
+		declared.In, cluster, node, taints.Format(v1alpha1.NodeTaint{Key: c.Key, Value: c.Declared, Effect: c.Effect}))
 }
