@@ -25,8 +25,8 @@ const (
 	attemptRest = 45 * time.Second
 )
 
-// attempts limits how long a Node is open for each Pod or DaemonSet. Only the scheduler knows whether a Pod fits: one that
-// lacks a volume or a free port would otherwise keep every starting Node open.
+// attempts limits how long a Node is open for each Pod that could run on any Node. Only the scheduler knows whether it fits:
+// one that lacks a volume or a free port would otherwise keep every starting Node open.
 type attempts map[string]attempt
 
 type attempt struct {

@@ -33,6 +33,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -63,6 +64,8 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this value.
 	WatchFilterValue string
 
+	// enqueue requests a reconcile.
+	enqueue func(ctrl.Request)
 	// states holds a *clusterState for each Cluster that has starting Nodes.
 	states sync.Map
 	// settled holds the key of each Cluster whose last reconcile has read the Nodes, and found none that may still get the hold.
@@ -84,7 +87,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		return ctrl.Result{}, err
 	}
 
-	// A Node that was held for a schedule or for Aether must be released after these are gone.
+	// A Node that was held for a Machine must be released after that Machine is gone.
 	_, hasStartingNodes := r.states.Load(req.NamespacedName)
 	getsTaints, err := r.getsTaints(ctx, s)
 	if err != nil || (!getsTaints && !hasStartingNodes) {
@@ -123,25 +126,31 @@ func (r *Reconciler) reconcileNodes(ctx context.Context, req ctrl.Request, s sco
 
 	now := r.Clock.Now()
 	maxAge := maxReadAge(nodes, now)
-	if state.reads == nil || now.Sub(state.reads.startedAt) >= maxAge {
-		state.reads = newReads(r.Nodes.Clusters, req.NamespacedName, now)
+	hasBinding := state.hasBinding.Swap(false)
+	if state.reads == nil || hasBinding || now.Sub(state.reads.startedAt) >= maxAge {
+		state.reads = &reads{clusters: r.Nodes.Clusters, cluster: req.NamespacedName, startedAt: now}
 		state.waiting = map[types.UID]string{}
 	}
+	nextPoll := state.reads.startedAt.Add(maxAge).Sub(now) // This also ends the holds that have lasted too long.
 
 	var errs []error
+	hasFailed := false
 	for i := range nodes {
 		if state.isWaiting(&nodes[i]) {
 			continue
 		}
 		result := r.Nodes.Do(ctx, req, s.cluster, func(ctx context.Context) error { return r.reconcileNode(ctx, s, state, nodes[i].Name) })
 		errs = append(errs, result.Err)
+		hasFailed = hasFailed || result.Failed()
 		if result.Outcome == workload.Unreachable {
 			break
 		}
 	}
 
-	// This also ends the holds that have lasted too long.
-	return ctrl.Result{RequeueAfter: state.reads.startedAt.Add(maxAge).Sub(now)}, errors.Join(errs...)
+	if hasFailed {
+		state.reads = nil // The retry must not get the same error.
+	}
+	return ctrl.Result{RequeueAfter: nextPoll}, errors.Join(errs...)
 }
 
 // reconcileNode reads a Node from the cache again, because the writes of the Nodes before it may have taken seconds.
@@ -157,38 +166,47 @@ func (r *Reconciler) reconcileNode(ctx context.Context, s scope, state *clusterS
 	}
 
 	isHeld := taints.IsHeldAutomatically(node)
-	if s.isPaused() && !isHeld { // A pause forbids all changes except the removal of the hold.
+	mayGiveWay := isHeld || gate.IsOpen(node) || gate.Aether.TaintedByGate(node)
+	if s.isPaused() && !mayGiveWay { // A pause forbids a first taint, but must neither block a start nor keep a Node open.
 		return nil
 	}
 
+	next := release
 	isEnding := isHeld && found.hasEnded()
 	if !isEnding { // The end of a hold must not depend on further reads.
 		found, err = r.addNeeds(ctx, s, state, found)
+		next = decide(found)
+	}
+	if err != nil {
+		next = decideWithoutReads(found, apierrors.IsForbidden(err))
 	}
 	if apierrors.IsForbidden(err) {
-		ctrl.LoggerFrom(ctx).V(1).Info("A new Node is not held, because the kubeconfig may not read DaemonSets or Pods", "Node", klog.KObj(node))
-		return nil
+		ctrl.LoggerFrom(ctx).V(1).Info("A starting Node is not held, because the kubeconfig may not read DaemonSets or Pods", "Node", klog.KObj(node))
+		err = nil
 	}
 
-	if err != nil {
-		return err
+	if next == open {
+		r.watchBindings(ctx, s.key(), state)
+	}
+	if next != stay {
+		return r.takeStep(ctx, s, state, found, next)
 	}
 
-	next := decide(found)
-	if next == stay {
-		if isHeld && !util.IsNodeReady(node) {
-			state.markWaiting(node)
-		}
-		return nil
+	if isHeld && !util.IsNodeReady(node) {
+		state.markWaiting(node)
 	}
+	return err
+}
 
+// takeStep writes a Node, and notes that its cached version is outdated.
+func (r *Reconciler) takeStep(ctx context.Context, s scope, state *clusterState, found situation, next step) error {
 	var isWritten bool
-	err = r.Nodes.Clusters.Do(ctx, s.key(), func(live client.Client) (err error) {
-		isWritten, err = r.write(ctx, live, found, next)
+	err := r.Nodes.Clusters.Do(ctx, s.key(), func(live client.Client) (err error) {
+		isWritten, err = write(ctx, live, s.hasAether, found, next)
 		return err
 	})
 	if isWritten || errors.Is(err, taints.ErrStale) || errors.Is(err, taints.ErrNodeGone) {
-		state.markOutdated(node)
+		state.markOutdated(found.node)
 		return nil
 	}
 	return err

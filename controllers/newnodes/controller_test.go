@@ -72,10 +72,21 @@ func TestReconcileHoldsOnlyANewNodeThatWillGetATaint(t *testing.T) {
 			f.addMachine("a")
 			f.register("a")
 		}, "free"},
-		"its Cluster has Aether":    {func(f *fixture) { f.installAether(); f.register("a") }, "held"},
-		"the guard has tainted it":  {func(f *fixture) { f.installAether(); f.register("a", withTaint(gate.TaintKey)) }, "free"},
-		"it is older than Aether":   {func(f *fixture) { f.register("a"); f.advance(time.Second); f.installAether() }, "free"},
-		"only a NodeGate taints it": {func(f *fixture) { f.gateAgents = []client.ObjectKey{}; f.register("a") }, "free"},
+		"it registered with the hold, and with an unknown name": {func(f *fixture) { f.addMachine("m"); f.register("a", withAutomaticHold) }, "held"},
+		"it registered with the hold, and the kubeconfig cannot show what it needs": {func(f *fixture) {
+			f.listErr = apierrors.NewForbidden(corev1.Resource("daemonsets"), "", errors.New("no role"))
+			f.addMachine("a")
+			f.register("a", withAutomaticHold)
+		}, "free"},
+		"it registered with the hold for taints that are no longer declared": {func(f *fixture) {
+			f.addMachine("a", func(m *clusterv1.Machine) { m.Annotations = nil })
+			f.register("a", withAutomaticHold)
+		}, "free"},
+		"its Cluster has Aether":      {func(f *fixture) { f.installAether(); f.register("a") }, "gated"},
+		"it also has declared taints": {func(f *fixture) { f.installAether(); f.addMachine("a"); f.register("a") }, "held"},
+		"the guard has tainted it":    {func(f *fixture) { f.installAether(); f.register("a", withTaint(gate.TaintKey)) }, "gated"},
+		"it is older than Aether":     {func(f *fixture) { f.register("a"); f.advance(time.Second); f.installAether() }, "free"},
+		"only a NodeGate taints it":   {func(f *fixture) { f.gateAgents = []client.ObjectKey{}; f.register("a") }, "free"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
@@ -85,117 +96,10 @@ func TestReconcileHoldsOnlyANewNodeThatWillGetATaint(t *testing.T) {
 	}
 }
 
-func TestReconcileOpensANodeOnlyForAPodThatItMayNeed(t *testing.T) {
-	notReady, cloud := tolerating(corev1.TaintNodeNotReady), tolerating(taints.CloudTaint)
-	const opened = "open for Pod kube-system/waiting"
-	for name, row := range map[string]struct {
-		nodeTaint string
-		pod       corev1.PodSpec
-		want      string
-	}{
-		"the CNI's operator":             {"", corev1.PodSpec{HostNetwork: true, Tolerations: []corev1.Toleration{notReady}}, opened},
-		"a cloud controller manager":     {taints.CloudTaint, corev1.PodSpec{Tolerations: []corev1.Toleration{notReady, cloud}}, opened},
-		"a Pod that needs the CNI":       {"", corev1.PodSpec{Tolerations: []corev1.Toleration{notReady, cloud}}, "held"},
-		"a Pod that needs a Ready Node":  {"", corev1.PodSpec{HostNetwork: true}, "held"},
-		"a Pod that tolerates the hold":  {"", corev1.PodSpec{HostNetwork: true, Tolerations: []corev1.Toleration{tolerating("")}}, "held"},
-		"a Pod that another taint stops": {"other", corev1.PodSpec{HostNetwork: true, Tolerations: []corev1.Toleration{notReady}}, "held"},
-		"a Pod for other Nodes": {"", corev1.PodSpec{
-			HostNetwork: true, Tolerations: []corev1.Toleration{notReady}, NodeSelector: map[string]string{"pool": "other"},
-		}, "held"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			f.addMachine("a")
-			f.register("a", func(node *corev1.Node) {
-				if row.nodeTaint != "" {
-					withTaint(row.nodeTaint)(node)
-				}
-			})
-			f.add(f.remote, &corev1.Pod{ObjectMeta: f.meta(metav1.NamespaceSystem, "waiting"), Spec: row.pod})
-			f.Expect(f.stateAfter(0)).To(Equal(row.want))
-		})
-	}
-}
-
-func TestReconcileOpensANodeOnlyBrieflyForPodsThatAreNotBound(t *testing.T) {
-	f := newFixture(t)
-	f.addMachine("a")
-	f.register("a")
-	spec := corev1.PodSpec{HostNetwork: true, Tolerations: []corev1.Toleration{tolerating(corev1.TaintNodeNotReady)}}
-	for _, name := range []string{"stuck-1", "stuck-2"} {
-		f.add(f.remote, &corev1.Pod{ObjectMeta: f.meta("net", name), Spec: spec})
-	}
-	f.Expect(f.stateAfter(0)).To(Equal("open for Pod net/stuck-1"))
-	f.Expect(f.stateAfter(5*time.Second)).To(Equal("held"), "both Pods have had their attempt")
-
-	cni := f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "cni"}, spec.Tolerations...)
-	f.Expect(f.stateAfter(10*time.Second)).To(Equal("open for DaemonSet net/cni"), "a new cause does not wait")
-	f.bindPodOf(cni, "a")
-	f.Expect(f.stateAfter(time.Second)).To(Equal("held"))
-
-	f.Expect(f.stateAfter(40 * time.Second)).To(Equal("open for Pod net/stuck-1"))
-	f.Expect(f.stateAfter(9*time.Second)).To(Equal("open for Pod net/stuck-1"), "the second attempt is longer")
-	f.Expect(f.stateAfter(time.Second)).To(Equal("held"))
-}
-
-func TestReconcileOpensANodeForALateCNIAlsoDuringAPause(t *testing.T) {
-	f := newFixture(t)
-	f.addMachine("a")
-	f.register("a")
-	f.Expect(f.stateAfter(0)).To(Equal("held"))
-
-	cni := f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "cni"}, tolerating(corev1.TaintNodeNotReady))
-	f.Expect(f.stateAfter(time.Hour)).To(Equal("open for DaemonSet net/cni"))
-
-	f.bindPodOf(cni, "a")
-	f.Expect(f.stateAfter(pollInterval)).To(Equal("held"))
-
-	f.pause()
-	f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "proxy"}, tolerating(corev1.TaintNodeNotReady))
-	f.Expect(f.stateAfter(pollInterval)).To(Equal("open for DaemonSet net/proxy"))
-}
-
-func TestReconcileOpensANodeOnlyWhileAWebhookThatIsDownRejectsTheAgent(t *testing.T) {
-	for name, row := range map[string]struct {
-		admissionErr error
-		want         string
-	}{
-		"a webhook is down": {
-			apierrors.NewInternalError(errors.New("failed calling webhook")),
-			"open for the webhook that must admit the Pod of DaemonSet aether-system/aether-agent",
-		},
-		"a quota rejects the Pod": {apierrors.NewForbidden(corev1.Resource("pods"), "", errors.New("exceeded quota")), "held"},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			f.installAether()
-			f.admissionErr = row.admissionErr
-			f.register("a")
-			f.Expect(f.stateAfter(0)).To(Equal(row.want))
-
-			f.admissionErr = nil
-			f.Expect(f.stateAfter(openPollInterval)).To(Equal("held"))
-		})
-	}
-}
-
-func TestReconcileOpensAReadyNodeThatTheGuardHasTaintedWhileAWebhookIsDown(t *testing.T) {
-	f := newFixture(t)
-	f.installAether()
-	f.admissionErr = apierrors.NewInternalError(errors.New("failed calling webhook"))
-	f.register("a", gate.Aether.AddTaint(f.clock.Now()))
-	f.setReady("a")
-	f.Expect(f.stateAfter(0)).To(HavePrefix("open for the webhook"))
-
-	f.admissionErr = nil
-	f.stateAfter(openPollInterval)
-	f.Expect(gate.IsOpen(f.node("a"))).To(BeFalse())
-}
-
 func TestReconcileEndsAHoldAMinuteAfterItHasSeenTheNodeReady(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
-		"the Node gets no provider ID": func(*fixture) {},
-		"the Cluster is paused":        (*fixture).pause,
+		"the Node gets no provider ID": func(f *fixture) { f.editNode("a", withoutTaint(taints.CloudTaint)) },
+		"the Cluster is paused":        func(f *fixture) { f.editNode("a", withoutTaint(taints.CloudTaint)); f.pause() },
 		"DaemonSets cannot be read": func(f *fixture) {
 			f.listErr = apierrors.NewForbidden(corev1.Resource("daemonsets"), "", errors.New("no role"))
 		},
@@ -231,22 +135,40 @@ func TestReconcileKeepsAHoldAfterAnOutageAndAMove(t *testing.T) {
 	f.Expect(f.stateAfter(0)).To(Equal("held"))
 }
 
-func TestReconcileReleasesANodeOnceItWillGetNoTaint(t *testing.T) {
-	for name, cause := range map[string]func(*fixture) client.Object{
-		"its Machine is deleted": func(f *fixture) client.Object { return f.addMachine("a") },
-		"Aether is uninstalled":  func(f *fixture) client.Object { return f.installAether() },
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			o := cause(f)
-			f.register("a")
-			f.Expect(f.stateAfter(0)).To(Equal("held"))
+func TestReconcileKeepsAHoldWhileTheCloudHasNotInitializedTheNode(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("a")
+	f.register("a", withTaint(taints.CloudTaint))
+	f.setReady("a")
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(f.stateAfter(80 * time.Second)).To(Equal("held"))
 
-			f.Expect(f.management.Delete(f.ctx, o)).To(Succeed())
-			f.Expect(f.stateAfter(0)).To(Equal("free"))
-			f.Expect(f.node("a").Spec.Taints).To(ConsistOf(HaveField("Key", corev1.TaintNodeNotReady)))
-		})
-	}
+	f.editNode("a", withoutTaint(taints.CloudTaint))
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(f.stateAfter(maxReadyHold)).To(Equal("free"))
+}
+
+func TestReconcileReleasesANodeOnceItsMachineIsDeleted(t *testing.T) {
+	f := newFixture(t)
+	machine := f.addMachine("a")
+	f.register("a")
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+
+	f.Expect(f.management.Delete(f.ctx, machine)).To(Succeed())
+	f.Expect(f.stateAfter(0)).To(Equal("free"))
+	f.Expect(f.node("a").Spec.Taints).To(ConsistOf(HaveField("Key", corev1.TaintNodeNotReady)))
+}
+
+func TestReconcileHoldsANodeAtTheRetryAfterOneFailedRead(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("a")
+	f.register("a")
+	f.listErr = apierrors.NewServiceUnavailable("try again")
+	_, err := f.reconcile()
+	f.Expect(err).To(HaveOccurred())
+
+	f.listErr = nil
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
 }
 
 func TestReconcileChecksAWaitingNodeWhenItChangesOrAtTheNextPoll(t *testing.T) {
@@ -268,17 +190,6 @@ func TestReconcileChecksAWaitingNodeWhenItChangesOrAtTheNextPoll(t *testing.T) {
 			f.Expect(f.stateAfter(0)).To(Equal("free"))
 		})
 	}
-}
-
-func TestReconcileReplacesTheHoldWithAethersTaint(t *testing.T) {
-	f := newFixture(t)
-	f.installAether()
-	f.register("a")
-	f.Expect(f.stateAfter(0)).To(Equal("held"))
-
-	f.setReady("a")
-	f.Expect(f.stateAfter(0)).To(Equal("free"))
-	f.Expect(f.node("a").Spec.Taints).To(ConsistOf(HaveField("Key", gate.TaintKey)))
 }
 
 func TestReconcileSharesItsReadsAmongNodesAndStopsReadingOnceTheyRun(t *testing.T) {

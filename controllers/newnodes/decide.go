@@ -20,6 +20,8 @@ import (
 	"slices"
 	"time"
 
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
+
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/cluster-api/util"
 
@@ -31,8 +33,8 @@ import (
 const (
 	// newNodeAge is how long a Node counts as new. An older Node that is not Ready may have run Pods before.
 	newNodeAge = 5 * time.Minute
-	// maxReadyHold is how long a Ready Node waits for its taints. They never come to a Node that gets no provider ID, or
-	// whose schedule is paused. The time starts when this manager first sees the Node Ready, so that an outage does not use it up.
+	// maxReadyHold is how long a Node that could accept Pods waits for its taints. They never come to a Node that gets no
+	// provider ID, or whose schedule is paused.
 	maxReadyHold = time.Minute
 )
 
@@ -42,15 +44,15 @@ type situation struct {
 	now  time.Time
 	// awaitsDeclared is true if the Node has yet to get its declared taints. The controller that adds them ends the hold.
 	awaitsDeclared bool
-	// awaitsAether is true if the Cluster has Aether, whose taint may have to replace the hold.
-	awaitsAether bool
+	// needsAether is true if the Node has joined since Aether was installed, and its agent is not Ready.
+	needsAether bool
 	// awaitsGates is true if a NodeGate has yet to taint a held Node, as after a restart of the manager.
 	awaitsGates bool
 	// mayHold is true if the taints were declared before the Node joined, and nothing is paused.
 	mayHold bool
-	// readySince is when this manager first saw the Node Ready, or zero.
-	readySince time.Time
-	// needed names a Pod or DaemonSet that the Node needs, and that the hold or a gate keeps out.
+	// milestones holds the times at which this manager first saw the steps of the Node's start.
+	milestones
+	// needed names a Pod or DaemonSet that the Node needs, and that the hold, Aether or a gate keeps out.
 	needed string
 }
 
@@ -62,9 +64,9 @@ const (
 	stay step = iota
 	// hold adds the automatic hold, and ends an opening.
 	hold
-	// open removes the automatic hold, and makes the NodeGates remove their taints.
+	// open removes the automatic hold and Aether's taint, and makes the NodeGates remove their taints.
 	open
-	// release removes the automatic hold, and ends an opening.
+	// release removes the automatic hold, ends an opening, and adds Aether's taint if the Node needs it.
 	release
 )
 
@@ -80,36 +82,57 @@ func decide(s situation) step {
 		return stay
 	case s.wantsHold():
 		return hold
-	case gate.IsOpen(s.node):
+	case gate.IsOpen(s.node) || s.wantsAetherTaint():
 		return release
 	default:
 		return stay
 	}
 }
 
-// hasEnded reports whether a hold has no further purpose, or has lasted too long.
-func (s situation) hasEnded() bool {
-	switch {
-	case s.isOverdue():
-		return true
-	case s.awaitsDeclared:
-		return false
-	case isStarting(s.node) || !util.IsNodeReady(s.node):
-		return !s.awaitsAether
-	default:
-		return !s.awaitsGates
+// decideWithoutReads is like [decide] if DaemonSets or Pods cannot be read. The Node then gets no taint, and loses a hold
+// that could block its start: at once if the kubeconfig forbids these reads, and otherwise a while after it is Ready.
+func decideWithoutReads(s situation, isForbidden bool) step {
+	mayBeBlocked := (isForbidden && !util.IsNodeReady(s.node)) || s.hasPassed(s.ready, maxReadyHold)
+	if mayBeBlocked && taints.IsHeldAutomatically(s.node) {
+		return release
 	}
+	return stay
 }
 
-func (s situation) isOverdue() bool {
-	return !s.readySince.IsZero() && s.now.Sub(s.readySince) >= maxReadyHold
+// hasEnded reports whether a hold has no further purpose, or has lasted too long.
+func (s situation) hasEnded() bool {
+	return s.isOverdue() || (!s.awaitsDeclared && !s.awaitsGates)
+}
+
+// isOverdue is false while the cloud's taint keeps Pods off the Node, because a release would gain nothing.
+func (s situation) isOverdue() bool { return s.hasPassed(s.initialized, maxReadyHold) }
+
+func (s situation) hasPassed(since time.Time, d time.Duration) bool {
+	return !since.IsZero() && s.now.Sub(since) >= d
+}
+
+// wantsAetherTaint reports whether a starting Node should get Aether's taint, unless it has to be open. The write that ends
+// a hold adds that taint, because the declared taints decide whether the agent can run on the Node.
+func (s situation) wantsAetherTaint() bool {
+	isProtected := gate.Tainted(s.node) || taints.IsHeld(s.node)
+	return s.needsAether && s.awaitsFirstPods() && !isProtected
+}
+
+// aetherGivesWay reports whether an opening keeps Aether's taint off the Node. A taint from the registration stays.
+func (s situation) aetherGivesWay() bool {
+	mayBeRemoved := gate.Aether.TaintedByGate(s.node) || (gate.IsOpen(s.node) && !gate.Tainted(s.node))
+	return s.wantsAetherTaint() || (s.needsAether && mayBeRemoved)
 }
 
 // wantsHold reports whether a Node without the pending taint should get it, unless it has to be open.
 func (s situation) wantsHold() bool {
+	return s.mayHold && s.awaitsFirstPods() && !taints.IsHeld(s.node) && !s.isOverdue()
+}
+
+// awaitsFirstPods reports whether Kubernetes has kept ordinary Pods off the Node since it registered.
+func (s situation) awaitsFirstPods() bool {
 	isStillNew := isNew(s.node, s.now) || gate.IsOpen(s.node)
-	hasRunNoPods := isStillNew && isStarting(s.node) && !mayHaveAcceptedPods(s.node)
-	return s.mayHold && hasRunNoPods && !taints.IsHeld(s.node) && !s.isOverdue()
+	return isStillNew && isStarting(s.node) && !mayHaveAcceptedPods(s.node)
 }
 
 // mayHaveAcceptedPods reports whether a starting Node has been Ready before. The kubelet sets all its conditions when it
@@ -127,6 +150,12 @@ func mayHaveAcceptedPods(node *corev1.Node) bool {
 
 func isNew(node *corev1.Node, now time.Time) bool {
 	return now.Sub(node.CreationTimestamp.Time) < newNodeAge
+}
+
+// isRecent reports whether a Node is new, open, or has just become Ready. The Pod of an agent may be created only then.
+func isRecent(node *corev1.Node, now time.Time) bool {
+	becameReady := util.IsNodeReady(node) && now.Sub(noderefutil.GetReadyCondition(&node.Status).LastTransitionTime.Time) < newNodeAge
+	return isNew(node, now) || gate.IsOpen(node) || becameReady
 }
 
 // isStarting reports whether Kubernetes keeps Pods off a Node whose kubelet runs: it lacks its CNI, or waits for the cloud
@@ -147,10 +176,10 @@ func mayNeedStep(node *corev1.Node, now time.Time) bool {
 	switch {
 	case taints.IsHeldAutomatically(node) || gate.IsOpen(node):
 		return true
-	case isGated(node):
-		return isStarting(node) || isNew(node, now)
+	case isGated(node) || gate.Aether.TaintedByGate(node):
+		return isStarting(node) || isRecent(node, now)
 	default:
-		return isNew(node, now) && (isStarting(node) || gate.Aether.TaintedByGate(node))
+		return isNew(node, now) && isStarting(node)
 	}
 }
 

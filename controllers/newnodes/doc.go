@@ -17,13 +17,14 @@ limitations under the License.
 // Package newnodes keeps Pods off a new Node until it has its first taints, without any setting.
 //
 // Kubernetes keeps Pods off a Node until it is Ready. The manager's taints would come a moment after that, and the
-// scheduler is faster. This controller therefore adds the pending taint as soon as a Node registers, if the Node will get
-// declared taints or Aether's taint. The write that adds those taints ends this automatic hold. A NodeGate needs no hold,
-// because it adds its own taint when a Node registers.
+// scheduler is faster. A Node that will get declared taints therefore has the pending taint until the write that adds them.
+// The Node of a ScheduledMachine usually registers with this automatic hold, and this controller adds it to the others.
+// Any other Node that needs Aether gets Aether's taint at once, which its agent removes without the manager. A NodeGate adds
+// its own taint.
 //
-// Neither the hold nor a NodeGate's taint may block a start. If a Node needs a Pod that they keep out, the controller opens
-// the Node: it removes the hold, and sets an annotation for which the gates remove their taints. It closes the Node again
-// once that Pod is bound.
+// None of these taints may block a start. If a Node needs a Pod that they keep out, the controller opens the Node: it removes
+// the hold and Aether's taint, and sets an annotation for which the gates remove theirs. It closes the Node again once that
+// Pod is bound.
 //
 // One reconcile handles all Nodes of a Cluster, so that they share their reads. The controller keeps only those reads and
 // the deadlines in memory.

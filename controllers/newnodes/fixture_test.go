@@ -24,6 +24,8 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/watch"
+
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -60,6 +62,9 @@ type fixture struct {
 	listErr, admissionErr error
 	// reads counts these requests.
 	reads int
+	// bindings passes events to a watch of Pods, and enqueued receives the reconciles that they cause.
+	bindings *watch.FakeWatcher
+	enqueued chan ctrl.Request
 }
 
 func (f *fixture) Runs(context.Context, *clusterv1.Cluster) (bool, error) {
@@ -74,6 +79,10 @@ func (f *fixture) MissingAgents(client.ObjectKey, string) []client.ObjectKey { r
 
 func newFixture(t *testing.T) *fixture {
 	f := &fixture{WithT: NewWithT(t), ctx: t.Context(), clock: clocktesting.NewFakePassiveClock(time.Date(2027, 1, 5, 7, 0, 0, 0, time.UTC))}
+	f.bindings = watch.NewFake()
+	f.enqueued = make(chan ctrl.Request)
+	t.Cleanup(f.bindings.Stop)
+
 	scheme := runtime.NewScheme()
 	f.Expect(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme))).To(Succeed())
 	f.management = fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.cluster()).Build()
@@ -85,13 +94,18 @@ func newFixture(t *testing.T) *fixture {
 		WithIndex(&corev1.Pod{}, "spec.nodeName", podField(func(p *corev1.Pod) string { return p.Spec.NodeName })).
 		WithIndex(&corev1.Pod{}, "spec.hostNetwork", podField(func(p *corev1.Pod) string { return fmt.Sprint(p.Spec.HostNetwork) })).
 		WithIndex(&corev1.Pod{}, "status.phase", podField(func(*corev1.Pod) string { return string(corev1.PodPending) })).
-		WithInterceptorFuncs(interceptor.Funcs{List: f.list, Create: f.create}).Build()
+		WithInterceptorFuncs(interceptor.Funcs{List: f.list, Create: f.create, Watch: f.watch}).Build()
 	f.restartManager()
 	return f
 }
 
 func (f *fixture) restartManager() {
 	f.reconciler = &Reconciler{Client: f.management, Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, f.remote), Gates: f, Clock: f.clock}
+	f.reconciler.enqueue = func(req ctrl.Request) { f.enqueued <- req }
+}
+
+func (f *fixture) watch(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+	return f.bindings, nil
 }
 
 func (f *fixture) list(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
@@ -157,10 +171,26 @@ func (f *fixture) addDaemonSet(key client.ObjectKey, tolerations ...corev1.Toler
 	return ds
 }
 
-func (f *fixture) bindPodOf(ds *appsv1.DaemonSet, node string) {
+func (f *fixture) bindPodOf(ds *appsv1.DaemonSet, node string, conditions ...corev1.PodCondition) {
 	pod := &corev1.Pod{ObjectMeta: f.meta(ds.Namespace, ds.Name+"-"+node), Spec: corev1.PodSpec{NodeName: node}}
 	pod.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(ds, appsv1.SchemeGroupVersion.WithKind("DaemonSet"))}
+	pod.Status.Conditions = conditions
 	f.add(f.remote, pod)
+}
+
+// addReplica adds a Pod of a Deployment. It waits for a Node if node is empty.
+func (f *fixture) addReplica(name, node string, component func(*corev1.PodSpec)) *corev1.Pod {
+	pod := &corev1.Pod{ObjectMeta: f.meta("net", name), Spec: corev1.PodSpec{NodeName: node}}
+	pod.OwnerReferences = []metav1.OwnerReference{{Kind: "ReplicaSet", UID: "replicas", Controller: new(true)}}
+	component(&pod.Spec)
+	f.add(f.remote, pod)
+	return pod
+}
+
+func (f *fixture) editNode(name string, change func(*corev1.Node)) {
+	node := f.node(name)
+	change(node)
+	f.Expect(f.remote.Update(f.ctx, node)).To(Succeed())
 }
 
 func tolerating(key string) corev1.Toleration {
@@ -171,6 +201,16 @@ func withTaint(key string) func(*corev1.Node) {
 	return func(node *corev1.Node) {
 		node.Spec.Taints = append(node.Spec.Taints, corev1.Taint{Key: key, Effect: corev1.TaintEffectNoSchedule})
 	}
+}
+
+func withoutTaint(key string) func(*corev1.Node) {
+	return func(node *corev1.Node) {
+		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == key })
+	}
+}
+
+func withAutomaticHold(node *corev1.Node) {
+	node.Spec.Taints = append(node.Spec.Taints, taints.AutomaticHold())
 }
 
 // register adds a Node that is not Ready.
@@ -194,9 +234,8 @@ func (f *fixture) node(name string) *corev1.Node {
 }
 
 func (f *fixture) setReady(name string) {
+	f.editNode(name, withoutTaint(corev1.TaintNodeNotReady))
 	node := f.node(name)
-	node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == corev1.TaintNodeNotReady })
-	f.Expect(f.remote.Update(f.ctx, node)).To(Succeed())
 	node.Status.Conditions[0] = corev1.NodeCondition{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.clock.Now())}
 	f.Expect(f.remote.Status().Update(f.ctx, node)).To(Succeed())
 }
@@ -207,7 +246,7 @@ func (f *fixture) reconcile() (ctrl.Result, error) {
 	return f.reconciler.Reconcile(f.ctx, ctrl.Request{NamespacedName: clusterKey})
 }
 
-// stateAfter advances the clock and reconciles. It describes the Node a as "held", "open for NAME" or "free".
+// stateAfter advances the clock and reconciles. It describes the Node a as "held", "open for NAME", "gated" by Aether or "free".
 func (f *fixture) stateAfter(d time.Duration) string {
 	f.advance(d)
 	f.Expect(f.reconcile()).Error().NotTo(HaveOccurred())
@@ -216,9 +255,12 @@ func (f *fixture) stateAfter(d time.Duration) string {
 	switch {
 	case gate.IsOpen(node):
 		f.Expect(taints.IsHeldAutomatically(node)).To(BeFalse())
+		f.Expect(gate.Aether.TaintedByGate(node)).To(BeFalse())
 		return "open for " + node.Annotations[v1alpha1.OpenForAnnotation]
 	case taints.IsHeldAutomatically(node):
 		return "held"
+	case gate.Tainted(node):
+		return "gated"
 	default:
 		return "free"
 	}

@@ -21,7 +21,6 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -61,6 +60,11 @@ func machineOf(machines []clusterv1.Machine, node *corev1.Node) *clusterv1.Machi
 	return nil
 }
 
+// awaitsHeldNode reports whether a Machine lacks its Node, which may have registered with the automatic hold.
+func awaitsHeldNode(machine *clusterv1.Machine) bool {
+	return !machine.Status.NodeRef.IsDefined() && machine.DeletionTimestamp.IsZero() && initial.RecordedOn(machine) != nil
+}
+
 // initialTaintsOf returns the record of a ScheduledMachine's Machine, or that of a Machine's pool. It returns nil if there
 // is none.
 func (r *Reconciler) initialTaintsOf(ctx context.Context, machine *clusterv1.Machine) (*initial.Taints, error) {
@@ -86,17 +90,17 @@ func (r *Reconciler) isPaused(ctx context.Context, machine *clusterv1.Machine) (
 	return pause.Freezes(nil, sm), client.IgnoreNotFound(err)
 }
 
-// haveDeclaredTaints reports whether the Node of any of the Machines gets declared taints. The controllers that apply them
-// connect to the Cluster too.
+// haveDeclaredTaints reports whether the Node of any of the Machines gets declared taints, or can be held for taints that are
+// no longer declared. The controllers that apply them connect to the Cluster too.
 func (r *Reconciler) haveDeclaredTaints(ctx context.Context, machines []clusterv1.Machine) (bool, error) {
 	isManaged := func(m *clusterv1.Machine) bool {
-		return metav1.HasAnnotation(m.ObjectMeta, v1alpha1.InitialTaintsAnnotation) || conditions.Has(m, v1alpha1.NodeTaintedCondition)
+		return index.OfScheduledMachine(m) || conditions.Has(m, v1alpha1.NodeTaintedCondition)
 	}
 	if object.AnyItem(machines, isManaged) {
 		return true, nil
 	}
 
-	for i := range machines { // A pool's Machine gets its condition only with its provider ID.
+	for i := range machines { // A pool's new Machine gets its condition a moment later.
 		if machines[i].Status.NodeRef.IsDefined() {
 			continue
 		}

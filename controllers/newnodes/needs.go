@@ -17,8 +17,12 @@ limitations under the License.
 package newnodes
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -28,12 +32,14 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // obstacles divides the taints of a starting Node.
 type obstacles struct {
 	node *corev1.Node
-	// own holds the taints that give way: those of NodeGates, and the automatic hold if the Node has or should get it.
+	// own holds the taints that give way: those of NodeGates, and the automatic hold and Aether's taint if the Node has or
+	// should get them.
 	own []corev1.Taint
 	// others holds the remaining taints. They include those with which Kubernetes keeps Pods off the Node.
 	others []corev1.Taint
@@ -44,9 +50,13 @@ func obstaclesOf(s situation) obstacles {
 	if s.wantsHold() {
 		o.own = append(o.own, taints.AutomaticHold())
 	}
+	if s.aetherGivesWay() {
+		o.own = append(o.own, gate.Aether.Taint())
+	}
 
 	for _, t := range s.node.Spec.Taints {
-		if taints.IsAutomaticHold(t) || gate.IsTaintOfNodeGate(s.node, t) {
+		isOfAether := gate.Aether.Matches(t) && s.aetherGivesWay()
+		if isOfAether || taints.IsAutomaticHold(t) || gate.IsTaintOfNodeGate(s.node, t) {
 			o.own = append(o.own, t)
 		} else {
 			o.others = append(o.others, t)
@@ -63,18 +73,26 @@ func (o obstacles) keepOut(name string, pod *corev1.PodSpec) bool {
 	return mayHelp && (isAwaited || !gate.ToleratesAll(pod.Tolerations, o.own))
 }
 
-// findNeeded names the Pods and DaemonSets that a starting Node may need, and that its own taints keep out. Nothing
-// declares which Pods make a Node usable, but they tolerate Kubernetes' taints of a starting Node.
-func (r *reads) findNeeded(ctx context.Context, o obstacles) (names []string, err error) {
+// findNeeded names a DaemonSet or a Pod that a starting Node may need, and that its own taints keep out, or returns "".
+// Nothing declares which Pods make a Node usable, but they tolerate Kubernetes' taints of a starting Node.
+func (r *reads) findNeeded(ctx context.Context, o obstacles, tried attempts, now time.Time) (string, error) {
 	if len(o.own) == 0 && !gate.IsOpen(o.node) {
-		return nil, nil
+		return "", nil
 	}
 
-	daemonSets, err := r.daemonSets(ctx)
+	daemonSet, err := r.findDaemonSet(ctx, o)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 
+	pods, err := r.findPods(ctx, o)
+	return cmp.Or(daemonSet, tried.firstDue(pods, now)), err
+}
+
+// findDaemonSet is the part of [reads.findNeeded] for DaemonSets. Their Pod is made for the Node, so the Node stays open
+// until the scheduler reaches it.
+func (r *reads) findDaemonSet(ctx context.Context, o obstacles) (string, error) {
+	daemonSets, err := r.daemonSets(ctx)
 	for i := range daemonSets {
 		ds := &daemonSets[i]
 		name := describe("DaemonSet", ds)
@@ -82,21 +100,30 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles) (names []string, er
 			continue
 		}
 
-		served, err := r.nodesWithPodOf(ctx, ds)
-		if err != nil {
-			return nil, err
-		}
-		if !served.Has(o.node.Name) {
-			names = append(names, name)
+		pods, err := r.podsOf(ctx, ds, o.node)
+		if err != nil || len(pods) == 0 {
+			return name, err
 		}
 	}
+	return "", err
+}
 
+// findPods is the part of [reads.findNeeded] for the Pods that wait for any Node.
+func (r *reads) findPods(ctx context.Context, o obstacles) (names []string, err error) {
 	pods, err := r.waitingPods(ctx, !taints.HasCloudTaint(o.node))
 	for i := range pods {
 		pod := &pods[i]
 		name := describe("Pod", pod)
 		fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(o.node) // An invalid term matches no Node.
-		if fits && o.keepOut(name, &pod.Spec) && gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
+		if !fits || !o.keepOut(name, &pod.Spec) || !gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
+			continue
+		}
+
+		isSpare, err := r.isSpare(ctx, pod)
+		if err != nil {
+			return nil, err
+		}
+		if !isSpare {
 			names = append(names, name)
 		}
 	}
@@ -105,7 +132,9 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles) (names []string, er
 
 // findWebhook describes a webhook that is down, and that must admit the Pod of one of the agents. It returns "" if there is
 // none. After a night without Nodes, the webhook's own Pod waits for a Node that would wait for the agent.
-func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []client.ObjectKey) (string, error) {
+//
+// A slow answer counts only if the agent's Pod is overdue, because a webhook that fails open admits it after a timeout.
+func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []client.ObjectKey, isOverdue bool) (string, error) {
 	if len(agents) == 0 {
 		return "", nil
 	}
@@ -121,27 +150,33 @@ func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []cli
 			continue
 		}
 
-		served, err := r.nodesWithPodOf(ctx, ds)
+		pods, err := r.podsOf(ctx, ds, node)
 		if err != nil {
 			return "", err
 		}
-		if !served.Has(node.Name) && r.awaitsWebhook(ctx, ds) {
+		if len(pods) > 0 {
+			continue
+		}
+
+		// Any other rejection, as by a quota, has another code.
+		err = r.dryRun(ctx, ds)
+		if apierrors.IsInternalError(err) || (isOverdue && workload.TimedOut(err)) {
 			return "the webhook that must admit the Pod of " + describe("DaemonSet", ds), nil
 		}
 	}
 	return "", nil
 }
 
-// needsAetherTaint reports whether a Node has joined since Aether was installed, and should run its agent.
-func (r *reads) needsAetherTaint(ctx context.Context, node *corev1.Node) (bool, error) {
+// needsAether reports whether a Node has joined since Aether was installed, and must wait for its agent.
+func (r *reads) needsAether(ctx context.Context, node *corev1.Node) (bool, error) {
 	daemonSets, err := r.daemonSets(ctx)
 	i := slices.IndexFunc(daemonSets, func(ds appsv1.DaemonSet) bool { return client.ObjectKeyFromObject(&ds) == gate.AetherDaemonSet })
-	if i < 0 {
+	if i < 0 || node.CreationTimestamp.Before(&daemonSets[i].CreationTimestamp) {
 		return false, err
 	}
 
-	joinedEarlier := node.CreationTimestamp.Before(&daemonSets[i].CreationTimestamp)
-	return !joinedEarlier && gate.NeedsAetherTaint(&daemonSets[i], nil, node), nil
+	pods, err := r.podsOf(ctx, &daemonSets[i], node)
+	return gate.NeedsAetherTaint(&daemonSets[i], pods, node), err
 }
 
 func describe(kind string, o client.Object) string {

@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -43,8 +44,8 @@ type scope struct {
 	cluster *clusterv1.Cluster
 	// machines are shared with the cache.
 	machines []clusterv1.Machine
-	// hasAether is false during an uninstall.
-	hasAether bool
+	// hasAether is false during an uninstall. hasInstallation stays true, because Nodes can still be open or held.
+	hasAether, hasInstallation bool
 }
 
 func (s scope) key() client.ObjectKey { return client.ObjectKeyFromObject(s.cluster) }
@@ -60,14 +61,15 @@ func (r *Reconciler) readScope(ctx context.Context, cluster *clusterv1.Cluster) 
 
 	installation := &v1alpha1.AetherInstallation{} // It has the name of its Cluster.
 	err = r.Client.Get(ctx, s.key(), installation, client.UnsafeDisableDeepCopy)
-	s.hasAether = err == nil && installation.DeletionTimestamp.IsZero()
+	s.hasInstallation = err == nil
+	s.hasAether = s.hasInstallation && installation.DeletionTimestamp.IsZero()
 	return s, availability.Ignore(client.IgnoreNotFound(err))
 }
 
 // getsTaints reports whether new Nodes of the Cluster can get a taint from the manager. Otherwise, the controller must not
 // connect to that Cluster.
 func (r *Reconciler) getsTaints(ctx context.Context, s scope) (bool, error) {
-	if s.hasAether {
+	if s.hasInstallation {
 		return true, nil
 	}
 
@@ -80,8 +82,8 @@ func (r *Reconciler) getsTaints(ctx context.Context, s scope) (bool, error) {
 
 // observe returns the situation of a Node, as far as the caches show it.
 func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, node *corev1.Node) (situation, error) {
-	found := situation{node: node, now: r.Clock.Now(), awaitsAether: s.hasAether}
-	found.readySince = state.observeReadiness(node, found.now)
+	found := situation{node: node, now: r.Clock.Now()}
+	found.milestones = state.observeMilestones(node, found.now)
 
 	if taints.IsHeldAutomatically(node) && util.IsNodeReady(node) {
 		pending, err := r.Gates.PendingGates(ctx, s.cluster, node)
@@ -94,7 +96,8 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 	}
 
 	machine := machineOf(s.machines, node)
-	if machine == nil {
+	if machine == nil { // A Node that has registered with the hold can have any name.
+		found.awaitsDeclared = object.AnyItem(s.machines, awaitsHeldNode)
 		return found, nil
 	}
 
@@ -109,45 +112,30 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 	return found, err
 }
 
-// addNeeds adds what only the workload cluster's DaemonSets and Pods show. After an error, the Node gets no hold, because
-// that hold could block its start.
+// addNeeds adds what only the workload cluster's DaemonSets and Pods show.
 func (r *Reconciler) addNeeds(ctx context.Context, s scope, state *clusterState, found situation) (_ situation, err error) {
 	node, shared := found.node, state.reads
-	isRecent := isNew(node, found.now) || gate.IsOpen(node)
-
-	var agents []client.ObjectKey
-	if isRecent {
-		agents = r.Gates.MissingAgents(s.key(), node.Name)
-	}
-
-	if s.hasAether && isRecent && gate.Aether.TaintedByGate(node) { // The guard gives way as a NodeGate does.
-		agents = append(agents, gate.AetherDaemonSet)
-	}
-
-	isProtected := gate.Tainted(node) || taints.IsHeldOnRequest(node) // A running guard adds Aether's taint at once.
-	awaitsFirstPods := isRecent && (isStarting(node) || gate.IsOpen(node))
-	if s.hasAether && awaitsFirstPods && !isProtected {
-		needsAether, err := shared.needsAetherTaint(ctx, node)
+	if s.hasAether && !taints.IsHeldOnRequest(node) {
+		found.needsAether, err = shared.needsAether(ctx, node)
 		if err != nil {
 			return found, err
-		}
-		if needsAether {
-			found.mayHold = !s.isPaused()
-			agents = append(agents, gate.AetherDaemonSet)
 		}
 	}
 
 	if isStarting(node) {
-		names, err := shared.findNeeded(ctx, obstaclesOf(found))
-		if err != nil {
-			return found, err
-		}
-		found.needed = state.attemptsOf(node).firstDue(names, found.now)
+		found.needed, err = shared.findNeeded(ctx, obstaclesOf(found), state.attemptsOf(node), found.now)
 	}
 
-	// A hold that the user has asked for keeps the webhook's Pod out anyway.
-	if found.needed == "" && !taints.IsHeldOnRequest(node) {
-		found.needed, err = shared.findWebhook(ctx, node, agents)
+	// A webhook's Pod cannot help a Node that is not Ready, and must tolerate the declared taints of one that is.
+	awaitsTaints := taints.IsHeld(node) || found.wantsHold()
+	if err != nil || found.needed != "" || awaitsTaints || !isRecent(node, found.now) {
+		return found, err
 	}
+
+	agents := r.Gates.MissingAgents(s.key(), node.Name)
+	if found.aetherGivesWay() {
+		agents = append(agents, gate.AetherDaemonSet)
+	}
+	found.needed, err = shared.findWebhook(ctx, node, agents, found.hasPassed(found.agentsDue, maxAdmission))
 	return found, err
 }

@@ -19,25 +19,30 @@ package newnodes
 import (
 	"context"
 	"fmt"
+	"sync"
 	"time"
+
+	"k8s.io/utils/ptr"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/replicas"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
-// webhookTimeout is how long a webhook may take to admit a Pod before it counts as down. Such a webhook would otherwise use
-// up the time for all requests about a Node.
-const webhookTimeout = 2 * time.Second
+const (
+	// webhookTimeout limits a dry run. A webhook that hangs would otherwise use up the time for all requests about a Node.
+	webhookTimeout = 2 * time.Second
+	// maxAdmission is the longest timeout of a webhook, plus the time to create and bind the Pod.
+	maxAdmission = 35 * time.Second
+)
 
 // reads holds the objects of a workload cluster that its starting Nodes share. Each method sends its request once, when a
 // Node first needs the result.
@@ -47,76 +52,76 @@ type reads struct {
 	// startedAt is no later than the first request.
 	startedAt time.Time
 
-	allDaemonSets  *result[[]appsv1.DaemonSet]
-	waiting        map[bool]*result[[]corev1.Pod]
-	nodesWithPod   map[types.UID]*result[sets.Set[string]]
-	rejectedByHook map[types.UID]bool
+	allDaemonSets once[struct{}, []appsv1.DaemonSet]
+	waiting       once[bool, []corev1.Pod]
+	// These have the UID of a DaemonSet or ReplicaSet as their key.
+	podsByNode once[types.UID, map[string][]corev1.Pod]
+	spare      once[types.UID, bool]
+	dryRuns    once[types.UID, struct{}]
 }
 
-type result[T any] struct {
-	value T
-	err   error
-}
+// once remembers the result of the first read of each key.
+type once[K comparable, V any] map[K]func() (V, error)
 
-func newReads(clusters workload.Clusters, cluster client.ObjectKey, now time.Time) *reads {
-	return &reads{
-		clusters:       clusters,
-		cluster:        cluster,
-		startedAt:      now,
-		waiting:        map[bool]*result[[]corev1.Pod]{},
-		nodesWithPod:   map[types.UID]*result[sets.Set[string]]{},
-		rejectedByHook: map[types.UID]bool{},
+func (o *once[K, V]) get(key K, read func() (V, error)) (V, error) {
+	if *o == nil {
+		*o = once[K, V]{}
 	}
+	if (*o)[key] == nil {
+		(*o)[key] = sync.OnceValues(read)
+	}
+	return (*o)[key]()
 }
 
 func (r *reads) daemonSets(ctx context.Context) ([]appsv1.DaemonSet, error) {
-	if r.allDaemonSets == nil {
+	return r.allDaemonSets.get(struct{}{}, func() ([]appsv1.DaemonSet, error) {
 		list := &appsv1.DaemonSetList{}
-		err := r.clusters.Do(ctx, r.cluster, func(live client.Client) error { return live.List(ctx, list) })
-		if err != nil {
-			err = fmt.Errorf("listing DaemonSets: %w", err)
+		if err := r.clusters.Do(ctx, r.cluster, func(live client.Client) error { return live.List(ctx, list) }); err != nil {
+			return nil, fmt.Errorf("listing DaemonSets: %w", err)
 		}
-		r.allDaemonSets = &result[[]appsv1.DaemonSet]{list.Items, err}
-	}
-	return r.allDaemonSets.value, r.allDaemonSets.err
+		return list.Items, nil
+	})
 }
 
 // waitingPods returns the Pods without a Node that use the host network, or may be a cloud controller manager.
 func (r *reads) waitingPods(ctx context.Context, onlyHostNetwork bool) ([]corev1.Pod, error) {
-	if r.waiting[onlyHostNetwork] == nil {
-		selector := client.MatchingFields{"spec.nodeName": "", "status.phase": string(corev1.PodPending)}
-		if onlyHostNetwork {
-			selector["spec.hostNetwork"] = "true"
-		}
+	selector := client.MatchingFields{"spec.nodeName": "", "status.phase": string(corev1.PodPending)}
+	if onlyHostNetwork {
+		selector["spec.hostNetwork"] = "true"
+	}
 
-		read := &result[[]corev1.Pod]{}
-		read.err = r.forEachPod(ctx, func(pod *corev1.Pod) {
+	return r.waiting.get(onlyHostNetwork, func() (pods []corev1.Pod, err error) {
+		err = r.forEachPod(ctx, func(pod *corev1.Pod) {
 			if pod.Spec.HostNetwork || toleratesCloudTaint(pod) {
-				read.value = append(read.value, *pod)
+				pods = append(pods, *pod)
 			}
 		}, selector)
-		r.waiting[onlyHostNetwork] = read
-	}
-	return r.waiting[onlyHostNetwork].value, r.waiting[onlyHostNetwork].err
+		return pods, err
+	})
 }
 
 func toleratesCloudTaint(pod *corev1.Pod) bool {
 	return gate.ToleratesAll(pod.Spec.Tolerations, []corev1.Taint{{Key: taints.CloudTaint, Value: "true", Effect: corev1.TaintEffectNoSchedule}})
 }
 
-// nodesWithPodOf returns the names of the Nodes to which a Pod of the DaemonSet is bound.
-func (r *reads) nodesWithPodOf(ctx context.Context, ds *appsv1.DaemonSet) (sets.Set[string], error) {
-	if r.nodesWithPod[ds.UID] == nil {
+// podsOf returns the Pods of a DaemonSet that are bound to a Node, and are not terminating.
+func (r *reads) podsOf(ctx context.Context, ds *appsv1.DaemonSet, node *corev1.Node) ([]corev1.Pod, error) {
+	byNode, err := r.podsByNode.get(ds.UID, func() (map[string][]corev1.Pod, error) {
 		selector, _ := metav1.LabelSelectorAsSelector(ds.Spec.Selector) // The API server has validated it.
-		read := &result[sets.Set[string]]{value: sets.New[string]()}
-		read.err = r.forEachPod(ctx, func(pod *corev1.Pod) {
+		byNode := map[string][]corev1.Pod{}
+		return byNode, r.forEachPod(ctx, func(pod *corev1.Pod) {
 			if metav1.IsControlledBy(pod, ds) && pod.DeletionTimestamp.IsZero() {
-				read.value.Insert(pod.Spec.NodeName)
+				byNode[pod.Spec.NodeName] = append(byNode[pod.Spec.NodeName], *pod)
 			}
 		}, client.InNamespace(ds.Namespace), client.MatchingLabelsSelector{Selector: selector})
-		r.nodesWithPod[ds.UID] = read
-	}
-	return r.nodesWithPod[ds.UID].value, r.nodesWithPod[ds.UID].err
+	})
+	return byNode[node.Name], err
+}
+
+// isSpare reports whether another replica of a waiting Pod is bound.
+func (r *reads) isSpare(ctx context.Context, pod *corev1.Pod) (bool, error) {
+	owner := ptr.Deref(metav1.GetControllerOfNoCopy(pod), metav1.OwnerReference{})
+	return r.spare.get(owner.UID, func() (bool, error) { return replicas.IsSpare(ctx, r.clusters, r.cluster, pod) })
 }
 
 func (r *reads) forEachPod(ctx context.Context, visit func(*corev1.Pod), options ...client.ListOption) error {
@@ -133,22 +138,16 @@ func (r *reads) forEachPod(ctx context.Context, visit func(*corev1.Pod), options
 	})
 }
 
-// awaitsWebhook reports whether a webhook that does not answer rejects the DaemonSet's Pods. It creates such a Pod in a
-// dry run, because only the API server knows which webhooks match it. Any other rejection, as by a quota, has another code.
-func (r *reads) awaitsWebhook(ctx context.Context, ds *appsv1.DaemonSet) bool {
-	isRejected, isKnown := r.rejectedByHook[ds.UID]
-	if isKnown {
-		return isRejected
-	}
+// dryRun returns the API server's answer to a Pod of the DaemonSet. Only the API server knows which webhooks match it.
+func (r *reads) dryRun(ctx context.Context, ds *appsv1.DaemonSet) error {
+	_, err := r.dryRuns.get(ds.UID, func() (struct{}, error) {
+		pod := &corev1.Pod{ObjectMeta: *ds.Spec.Template.ObjectMeta.DeepCopy(), Spec: *ds.Spec.Template.Spec.DeepCopy()}
+		pod.Namespace = ds.Namespace
+		pod.GenerateName = ds.Name + "-"
 
-	pod := &corev1.Pod{ObjectMeta: *ds.Spec.Template.ObjectMeta.DeepCopy(), Spec: *ds.Spec.Template.Spec.DeepCopy()}
-	pod.Namespace = ds.Namespace
-	pod.GenerateName = ds.Name + "-"
-
-	ctx, cancel := context.WithTimeout(ctx, webhookTimeout)
-	defer cancel()
-	err := r.clusters.Do(ctx, r.cluster, func(live client.Client) error { return live.Create(ctx, pod, client.DryRunAll) })
-
-	r.rejectedByHook[ds.UID] = apierrors.IsInternalError(err) || workload.TimedOut(err)
-	return r.rejectedByHook[ds.UID]
+		ctx, cancel := context.WithTimeout(ctx, webhookTimeout)
+		defer cancel()
+		return struct{}{}, r.clusters.Do(ctx, r.cluster, func(live client.Client) error { return live.Create(ctx, pod, client.DryRunAll) })
+	})
+	return err
 }

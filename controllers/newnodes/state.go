@@ -17,7 +17,9 @@ limitations under the License.
 package newnodes
 
 import (
+	"cmp"
 	"maps"
+	"sync/atomic"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -26,12 +28,13 @@ import (
 	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 const (
 	// pollInterval is how long the reads of DaemonSets and Pods are used. A CNI can be installed after a Node has joined.
 	pollInterval = 10 * time.Second
-	// openPollInterval replaces it while a new Node is open, so that the Node is closed again before it becomes Ready.
+	// openPollInterval replaces it while a new Node is open, for the Pods that [Reconciler.watchBindings] does not cover.
 	openPollInterval = time.Second
 )
 
@@ -42,13 +45,24 @@ type clusterState struct {
 	// waiting holds the resourceVersion of each held Node that was not Ready and needed no step. It is reset with reads.
 	waiting map[types.UID]string
 	nodes   map[types.UID]nodeState
+	// isWatching is true while bindings are watched, and hasBinding after one that the reads may lack. The watch sets both.
+	isWatching, hasBinding atomic.Bool
 }
 
 type nodeState struct {
-	readySince time.Time
-	attempts   attempts
+	milestones
+	attempts attempts
 	// outdatedVersion is a resourceVersion that a write has replaced or found outdated. The watch will deliver a newer one.
 	outdatedVersion string
+}
+
+// milestones holds when this manager first saw each step of a Node's start, so that an outage uses up no deadline. A time is
+// zero until then.
+type milestones struct {
+	// ready is when the Node was Ready, and initialized when it also lacked the cloud's taint.
+	ready, initialized time.Time
+	// agentsDue is when it also lacked the taints that can keep the Pods of agents from being created.
+	agentsDue time.Time
 }
 
 // keepOnly forgets the other Nodes.
@@ -60,14 +74,22 @@ func (c *clusterState) keepOnly(nodes []corev1.Node) {
 	maps.DeleteFunc(c.nodes, func(uid types.UID, _ nodeState) bool { return !kept.Has(uid) })
 }
 
-// observeReadiness returns when the Node was first seen Ready, or zero.
-func (c *clusterState) observeReadiness(node *corev1.Node, now time.Time) time.Time {
+// observeMilestones updates and returns the milestones of a Node.
+func (c *clusterState) observeMilestones(node *corev1.Node, now time.Time) milestones {
 	state := c.nodes[node.UID]
-	if state.readySince.IsZero() && util.IsNodeReady(node) {
-		state.readySince = now
-		c.nodes[node.UID] = state
+	if !util.IsNodeReady(node) {
+		return state.milestones
 	}
-	return state.readySince
+
+	state.ready = cmp.Or(state.ready, now)
+	if !taints.HasCloudTaint(node) {
+		state.initialized = cmp.Or(state.initialized, now)
+	}
+	if !gate.IsInitializing(node) {
+		state.agentsDue = cmp.Or(state.agentsDue, now)
+	}
+	c.nodes[node.UID] = state
+	return state.milestones
 }
 
 func (c *clusterState) attemptsOf(node *corev1.Node) attempts {

@@ -23,7 +23,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/klog/v2"
-	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,10 +33,11 @@ import (
 )
 
 // write performs a step in one request. It sends none if the Node already shows the result.
-func (r *Reconciler) write(ctx context.Context, live client.Client, s situation, next step) (isWritten bool, err error) {
+func write(ctx context.Context, live client.Client, hasAether bool, s situation, next step) (isWritten bool, err error) {
 	var aether *gate.AetherAgent
 	endsHold := next == release && taints.IsHeldAutomatically(s.node)
-	if endsHold && s.awaitsAether && util.IsNodeReady(s.node) {
+	mayNeedAether := s.needsAether || (endsHold && hasAether)
+	if next == release && mayNeedAether { // The shared reads can miss that the agent has just removed its taint.
 		aether, err = workload.ReadAetherAgent(ctx, live, s.node)
 		if err != nil {
 			return false, err
@@ -53,6 +53,9 @@ func (r *Reconciler) write(ctx context.Context, live client.Client, s situation,
 			node.Spec.Taints = append(node.Spec.Taints, taints.AutomaticHold())
 		case next == open:
 			metav1.SetMetaDataAnnotation(&node.ObjectMeta, v1alpha1.OpenForAnnotation, s.needed)
+			if s.aetherGivesWay() && !gate.Aether.TaintedByNodeGate(node) {
+				gate.Aether.RemoveOwnTaint(node)
+			}
 		case aether != nil && gate.NeedsAetherTaint(&aether.DaemonSet, aether.Pods.Items, node):
 			gate.Aether.AddTaint(s.now)(node) // The guard does not run yet on the first Node of a Cluster.
 		}
@@ -70,7 +73,7 @@ func (r *Reconciler) write(ctx context.Context, live client.Client, s situation,
 	case endsHold && s.isOverdue():
 		log.Info("Released a Ready Node that has not got its taints", "waited", maxReadyHold.String())
 	default:
-		log.V(1).Info("Released a new Node")
+		log.V(1).Info("Ended the hold or the opening of a new Node, or added Aether's taint")
 	}
 	return true, nil
 }

@@ -90,7 +90,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	return r.Nodes.Build(b.
 		Named(ControllerName).
 		WithOptions(options).
-		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.Or(index.MachineChanged(), holdRequestChanged), mayInherit)).
+		For(&clusterv1.Machine{}, builder.WithPredicates(predicate.Or(index.MachineChanged(), holdRequestChanged, r.createdInTaintedPool(ctx)), mayInherit)).
 		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(ofCluster), builder.WithPredicates(filter, predicate.GenerationChangedPredicate{})).
 		// A ScheduledMachine has the same name as its Machine, so its key can be enqueued directly.
 		Watches(&v1alpha1.ScheduledMachine{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(filter, mayInherit)),
@@ -150,13 +150,11 @@ func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, mach
 	if !hasCondition {
 		// Set NodeTainted on the Machine before applying any taint to its Node. A Machine without the condition is
 		// then known to have no taints to clean up, even after a crash.
-		reason := v1alpha1.NoNodeYetReason
+		reason, message := v1alpha1.NoNodeYetReason, decide.NoNodeMessage
 		if machine.Status.NodeRef.IsDefined() { // A later attempt must also know that the Node has not just joined.
-			reason = v1alpha1.TaintsNotObservedReason
+			reason, message = v1alpha1.TaintsNotObservedReason, "The Node has not been checked yet"
 		}
-		conditions.Set(machine, metav1.Condition{
-			Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: reason, Message: "The Node has not been checked yet",
-		})
+		conditions.Set(machine, metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown, Reason: reason, Message: message})
 		if err := r.writeStatus(ctx, before, machine); err != nil {
 			return ctrl.Result{}, err
 		}

@@ -19,6 +19,9 @@ package topologytaints
 import (
 	"context"
 
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -47,6 +51,17 @@ func (r *Reconciler) mayInheritTaints(ctx context.Context, o client.Object) bool
 		return index.MayHaveTopology(ctx, r.Client, machine.Namespace, machine.Spec.ClusterName)
 	}
 	return isInPool(machine)
+}
+
+// createdInTaintedPool accepts the creation of a Machine whose Node will be held. The Machine must get the condition
+// NodeTainted before that, because nothing else shows the hold once the pool's taints are no longer declared.
+func (r *Reconciler) createdInTaintedPool(ctx context.Context) predicate.Predicate {
+	created := predicate.NewPredicateFuncs(func(client.Object) bool { return false })
+	created.CreateFunc = func(e event.CreateEvent) bool {
+		p, found, _ := pool.OfMember(ctx, r.Client, e.Object, client.UnsafeDisableDeepCopy) // The pool's own event covers a failed read.
+		return found && initial.RecordedOn(p) != nil
+	}
+	return created
 }
 
 func isInPool(machine *clusterv1.Machine) bool {

@@ -18,6 +18,9 @@ package topologytaints
 
 import (
 	"testing"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -26,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 )
 
 func TestMayInheritTaintsAcceptsAScheduledMachineOnlyInATopology(t *testing.T) {
@@ -46,5 +50,19 @@ func TestMayInheritTaintsAcceptsAScheduledMachineOnlyInATopology(t *testing.T) {
 		machine.OwnerReferences = nil
 		machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: "pool"}
 		g.Expect(r.mayInheritTaints(t.Context(), machine)).To(BeTrue(), "a pool can have taints in any Cluster")
+	}
+}
+
+func TestCreatedInTaintedPoolAcceptsAMachineLongBeforeItsProviderID(t *testing.T) {
+	g, scheme := NewWithT(t), runtime.NewScheme()
+	g.Expect(clusterv1.AddToScheme(scheme)).To(Succeed())
+	plain := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: "plain"}}
+	tainted := &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Name: "tainted", Annotations: map[string]string{}}}
+	initial.Declaration{Taints: []v1alpha1.NodeTaint{{Key: "team", Effect: "NoSchedule"}}}.RecordIn(tainted.Annotations, time.Now())
+	r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(plain, tainted).Build()}
+
+	for name, want := range map[string]bool{plain.Name: false, tainted.Name: true} {
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Labels: map[string]string{clusterv1.MachineDeploymentNameLabel: name}}}
+		g.Expect(r.createdInTaintedPool(t.Context()).Create(event.CreateEvent{Object: machine})).To(Equal(want), name)
 	}
 }

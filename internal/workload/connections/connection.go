@@ -129,7 +129,7 @@ func (c *Cache) newConnection(ctx context.Context, config *rest.Config, fingerpr
 		Host: opened.server.String(), Transport: transport, UserAgent: config.UserAgent, QPS: config.QPS, Burst: config.Burst, Timeout: RequestTimeout,
 	}
 
-	opened.live, err = client.New(opened.config, client.Options{
+	opened.live, err = client.NewWithWatch(opened.config, client.Options{
 		Scheme:     c.options.Scheme,
 		HTTPClient: &http.Client{Transport: transport, Timeout: RequestTimeout},
 		Mapper:     &mapper{RESTMapper: builtInKinds, config: opened.config},

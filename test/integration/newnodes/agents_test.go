@@ -19,8 +19,11 @@ limitations under the License.
 package newnodes_test
 
 import (
+	"net"
 	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -92,6 +95,40 @@ func (a agents) start(node string) {
 
 func (a agents) taint() string { return string(a.key) + "=true:NoSchedule" }
 
+// addWebhook adds a webhook for the creation of a resource in one namespace. It fails closed.
+func addWebhook(inNamespace, resource string, change func(*admissionv1.ValidatingWebhook)) client.Object {
+	GinkgoHelper()
+	webhook := admissionv1.ValidatingWebhook{
+		Name: "policy.example.com",
+		Rules: []admissionv1.RuleWithOperations{{
+			Operations: []admissionv1.OperationType{admissionv1.Create},
+			Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{resource}},
+		}},
+		NamespaceSelector:       &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: inNamespace}},
+		FailurePolicy:           new(admissionv1.Fail),
+		SideEffects:             new(admissionv1.SideEffectClassNone),
+		AdmissionReviewVersions: []string{"v1"},
+	}
+	change(&webhook)
+	return expectations.Create(ctx, workload.Client, &admissionv1.ValidatingWebhookConfiguration{
+		ObjectMeta: metav1.ObjectMeta{Name: "policy"}, Webhooks: []admissionv1.ValidatingWebhook{webhook},
+	})
+}
+
+// hangingAndFailingOpen makes a webhook accept connections, but never answer. Gatekeeper's default timeout is 3 seconds.
+func hangingAndFailingOpen(seconds int32) func(*admissionv1.ValidatingWebhook) {
+	GinkgoHelper()
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(listener.Close)
+
+	return func(w *admissionv1.ValidatingWebhook) {
+		w.ClientConfig.URL = new("https://" + listener.Addr().String())
+		w.FailurePolicy = new(admissionv1.Ignore)
+		w.TimeoutSeconds = &seconds
+	}
+}
+
 // addUnavailableWebhook adds a webhook whose Service has no endpoints, and which rejects the Pods of one namespace.
 func addUnavailableWebhook(rejected string) client.Object {
 	GinkgoHelper()
@@ -99,20 +136,8 @@ func addUnavailableWebhook(rejected string) client.Object {
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "policy"},
 		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone}, // Without an address, each call fails at once.
 	})
-	webhook := expectations.Create(ctx, workload.Client, &admissionv1.ValidatingWebhookConfiguration{
-		ObjectMeta: metav1.ObjectMeta{Name: "policy"},
-		Webhooks: []admissionv1.ValidatingWebhook{{
-			Name:         "policy.example.com",
-			ClientConfig: admissionv1.WebhookClientConfig{Service: &admissionv1.ServiceReference{Namespace: service.Namespace, Name: service.Name}},
-			Rules: []admissionv1.RuleWithOperations{{
-				Operations: []admissionv1.OperationType{admissionv1.Create},
-				Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
-			}},
-			NamespaceSelector:       &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: rejected}},
-			FailurePolicy:           new(admissionv1.Fail),
-			SideEffects:             new(admissionv1.SideEffectClassNone),
-			AdmissionReviewVersions: []string{"v1"},
-		}},
+	webhook := addWebhook(rejected, "pods", func(w *admissionv1.ValidatingWebhook) {
+		w.ClientConfig.Service = &admissionv1.ServiceReference{Namespace: service.Namespace, Name: service.Name}
 	})
 
 	probe := expectations.NewPod("probe", "")
@@ -161,6 +186,19 @@ var _ = DescribeTableSubtree("A Cluster that wakes from zero Nodes", func(instal
 		Consistently(bindings).Should(BeEmpty())
 	})
 
+	It("stays closed while a webhook hangs that rejects nothing", func() {
+		createDeployment("app", 4)
+		bindings := watchBindings("app")
+		addWebhook(waitedFor.daemonSet.Namespace, "pods", hangingAndFailingOpen(3))
+		sm := createHost()
+		Eventually(taintsOf(sm.Name)).Should(ConsistOf(waitedFor.taint()))
+
+		setReady(sm.Name, true)
+		Eventually(waitedFor.podsOn(sm.Name)).Should(HaveLen(1))
+		Consistently(bindings).Should(BeEmpty())
+		Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: sm.Name})).To(HaveLen(1), "the taint was never removed")
+	})
+
 	It("lets in a webhook that must admit the agent's Pod", func() {
 		createDeployment("webhook", 1)
 		webhook := addUnavailableWebhook(waitedFor.daemonSet.Namespace)
@@ -178,11 +216,18 @@ var _ = DescribeTableSubtree("A Cluster that wakes from zero Nodes", func(instal
 	Entry("behind Aether", installAether),
 )
 
-var _ = It("The manager hands a Node without a Machine over to Aether", func() {
+var _ = It("A Node without a Machine gets Aether's taint at once, and needs no manager after that", func() {
 	aether := installAether()
-	node := expectations.Create(ctx, workload.Client, expectations.NewNode(uniqueName("foreign")))
-	Eventually(taintsOf(node.Name)).Should(ConsistOf(automaticHold))
-
-	Expect(environment.ReportNodeCondition(ctx, workload.Client, node.Name, string(corev1.NodeReady))).To(Succeed())
+	node := expectations.Create(ctx, workload.Client, expectations.NewNode(uniqueName("foreign")), func(node *corev1.Node) {
+		node.Labels = map[string]string{corev1.LabelOSStable: "linux"}
+		node.Status.Allocatable = corev1.ResourceList{"cpu": resource.MustParse("1"), "memory": resource.MustParse("1Gi"), "pods": resource.MustParse("10")}
+	})
 	Eventually(taintsOf(node.Name)).Should(ConsistOf(aether.taint()))
+
+	restart(func() {
+		Expect(environment.ReportNodeCondition(ctx, workload.Client, node.Name, string(corev1.NodeReady))).To(Succeed())
+		aether.start(node.Name)
+		Expect(taintsOf(node.Name)(Default)).To(BeEmpty())
+	})
+	Consistently(taintsOf(node.Name)).Should(BeEmpty())
 })

@@ -22,6 +22,9 @@ import (
 	"fmt"
 	"time"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	batchv1 "k8s.io/api/batch/v1"
@@ -61,8 +64,42 @@ func joinWhileStopped(apps []string, then func(node string)) *v1alpha1.Scheduled
 	return sm
 }
 
+func withEmptyDir(pod *corev1.PodSpec) {
+	pod.Volumes = []corev1.Volume{{Name: "files", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
+}
+
+// warnAbout matches a verdict that names the Pod of each app.
+func warnAbout(apps ...string) OmegaMatcher {
+	matchers := []OmegaMatcher{HaveField("Severity", BeEquivalentTo("Warning")), HaveField("Reason", v1alpha1.EarlyPodsRemainReason)}
+	for _, app := range apps {
+		matchers = append(matchers, HaveField("Message", ContainSubstring(namespace+"/"+pods(app)(Default)[0].Name)))
+	}
+	return And(matchers...)
+}
+
+var _ = It("A restored taint evicts the Pods that came while it was missing, and keeps those that are older than the taint", func() {
+	createDeployment("older", 1)
+	sm := createHost(simulated(`{"readyAfter":"0s"}`))
+	Eventually(pods("older")).Should(allOn(sm.Name))
+	Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.NodeTaintedCondition)).Should(Equal("True/Applied"))
+	expectations.Edit(ctx, env.Client, sm, environment.Taints(reserved))
+	Eventually(taintsOf(sm.Name)).Should(ConsistOf(reserved))
+	tainted := time.Now()
+
+	createDeployment("wrong", 6)
+	restart(func() {
+		Eventually(func() time.Duration { return time.Since(tainted) }).Should(BeNumerically(">", time.Second), "times have whole seconds")
+		expectations.Edit(ctx, workload.Client, expectations.NewNode(sm.Name), func(node *corev1.Node) { node.Spec.Taints = nil })
+		Eventually(pods("wrong")).Should(allOn(sm.Name))
+	})
+
+	Eventually(pods("wrong")).Should(And(HaveLen(6), allOn("")))
+	Expect(pods("older")(Default)).To(allOn(sm.Name))
+	Expect(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodsRemainEvent)(Default)).To(BeEmpty())
+})
+
 var _ = Describe("Pods that reach a new Node before its taints", func() {
-	It("are evicted if they lose nothing, and the others are named in one Warning", func() {
+	It("are evicted if they lose nothing, and the others are a Warning until they are gone", func() {
 		createDeployment("wrong", 3)
 		createDeployment("tolerating", 1, tolerating("team"))
 		createDeployment("cni", 1, partOfCNI)
@@ -71,19 +108,20 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 			Spec:       batchv1.JobSpec{Template: podTemplate("job", func(pod *corev1.PodSpec) { pod.RestartPolicy = corev1.RestartPolicyNever })},
 		})
 		Eventually(pods("job")).Should(HaveLen(1))
+		createDeployment("scratch", 1, withEmptyDir)
 
 		staying := map[string][]corev1.Pod{}
 		var early []corev1.Pod
-		sm := joinWhileStopped([]string{"wrong", "tolerating", "cni", "job"}, func(node string) {
+		sm := joinWhileStopped([]string{"wrong", "tolerating", "cni", "job", "scratch"}, func(node string) {
 			createDeployment("pinned", 1, func(pod *corev1.PodSpec) { pod.NodeName = node })
 			early = pods("wrong")(Default)
-			for _, app := range []string{"tolerating", "cni", "job", "pinned"} {
+			for _, app := range []string{"tolerating", "cni", "job", "scratch", "pinned"} {
 				staying[app] = pods(app)(Default)
 			}
 		})
 
 		Eventually(pods("wrong")).Should(And(HaveLen(3), allOn("")))
-		Eventually(annotationsOf(sm.Name)).ShouldNot(HaveKey(v1alpha1.LateTaintsAnnotation))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.Verdict", warnAbout("job", "scratch")))
 		for app, before := range staying {
 			Expect(uidsOf(pods(app)(Default))).To(Equal(uidsOf(before)), app)
 		}
@@ -94,7 +132,49 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 		}
 		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodEvictedEvent)).Should(ConsistOf(evictions...))
 		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodsRemainEvent)).Should(ConsistOf(
-			ContainSubstring("could lose their work: %s/%s. Delete them", namespace, staying["job"][0].Name)))
+			ContainSubstring("could lose their work: %[1]s/%[2]s, %[1]s/%[3]s. Delete them", namespace, staying["job"][0].Name, staying["scratch"][0].Name)))
+
+		restart(func() {
+			for _, app := range []string{"job", "scratch"} {
+				Expect(workload.Client.Delete(ctx, &staying[app][0])).To(Succeed())
+			}
+		})
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.Verdict.Severity", BeEquivalentTo("OK")))
+		Expect(annotationsOf(sm.Name)(Default)).NotTo(HaveKey(v1alpha1.LateTaintsAnnotation))
+	})
+
+	It("are evicted although a webhook hangs for one of them, and the Cluster stays reachable", func() {
+		createDeployment("a-slow", 1)
+		createDeployment("wrong", 4)
+		addWebhook(namespace, "pods/eviction", func(w *admissionv1.ValidatingWebhook) {
+			hangingAndFailingOpen(10)(w)
+			w.MatchConditions = []admissionv1.MatchCondition{{Name: "slow", Expression: "request.name.startsWith('a-slow')"}}
+		})
+		sm := joinWhileStopped([]string{"a-slow", "wrong"}, func(string) {})
+
+		Eventually(pods("wrong")).Should(And(HaveLen(4), allOn("")))
+		Eventually(expectations.Get(ctx, env.Client, sm)).Should(HaveField("Status.Verdict", warnAbout("a-slow")))
+		Expect(expectations.Events(ctx, env.Client, sm, v1alpha1.ClusterUnreachableReason)(Default)).To(BeEmpty())
+		Expect(conditions.IsTrue(sm, v1alpha1.NodeTaintedCondition)).To(BeTrue())
+	})
+
+	It("are found on a held Node too, and are a Warning of its pool", func() {
+		createDeployment("eager", 1, tolerating(corev1.TaintNodeNotReady))
+		createDeployment("scratch", 1, tolerating(corev1.TaintNodeNotReady), withEmptyDir)
+		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, "eager", class, 0))
+		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, "eager", reservedPool, func(sp *v1alpha1.ScheduledPool) {
+			sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+		}))
+		Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Annotations", HaveKey(v1alpha1.InitialTaintsAnnotation)))
+
+		restart(func() {
+			expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(1)) })
+			for _, app := range []string{"eager", "scratch"} {
+				Eventually(pods(app)).ShouldNot(allOn(""))
+			}
+		})
+		Eventually(expectations.Get(ctx, env.Client, sp)).Should(HaveField("Status.Verdict", warnAbout("scratch")))
+		Eventually(pods("eager")).Should(And(HaveLen(1), allOn("")))
 	})
 
 	It("stay while a disruption budget protects them, also across a restart of the manager", func() {
@@ -166,6 +246,6 @@ func reportRunning(pod *corev1.Pod) {
 	GinkgoHelper()
 	before := client.MergeFrom(pod.DeepCopy())
 	pod.Status.Phase = corev1.PodRunning
-	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
+	pod.Status.Conditions = append(pod.Status.Conditions, corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()})
 	Expect(workload.Client.Status().Patch(ctx, pod, before)).To(Succeed())
 }

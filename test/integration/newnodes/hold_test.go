@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/systempods"
 )
 
 var slowHost = infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{ReadyAfter: &metav1.Duration{Duration: 10 * time.Second}}}
@@ -72,10 +73,11 @@ var _ = Describe("A new Node with only nodeTaints", func() {
 		for _, node := range nodes(Default) {
 			Eventually(taintsOf(node.Name)).Should(ConsistOf(reserved))
 			waitForScheduler(node.Name)
-			Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node.Name})).To(HaveLen(2), "the hold and the release")
+			Eventually(annotationsOf(node.Name)).ShouldNot(HaveKey(v1alpha1.LateTaintsAnnotation))
+			Eventually(expectations.Writes).WithArguments(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node.Name}).
+				Should(HaveLen(3), "the hold, the release, and the end of the check")
 		}
 		Expect(wrongBindings()).To(BeEmpty())
-		Expect(nodes(Default)).To(HaveEach(HaveField("Annotations", Not(HaveKey(v1alpha1.LateTaintsAnnotation)))))
 	})
 
 	It("stays held while the manager restarts, and reports nothing until it is Ready", func() {
@@ -116,6 +118,23 @@ var _ = Describe("A new Node with only nodeTaints", func() {
 		}),
 		Entry("an operator's Deployment", func() { createDeployment("cni", 1, partOfCNI) }, func() {}),
 	)
+
+	It("gives way to the first replica of Cilium's operator, and stays closed for the second", func() {
+		createDeployment("operator", 2, systempods.CiliumOperator)
+		bindings := watchBindings("operator")
+		for range 2 {
+			sm := createHost(environment.Taints(reserved))
+			Eventually(bindings).Should(HaveLen(1))
+			Eventually(taintsOf(sm.Name)).Should(ConsistOf(automaticHold))
+			Consistently(taintsOf(sm.Name)).Should(ConsistOf(automaticHold))
+
+			setReady(sm.Name, true)
+			Eventually(taintsOf(sm.Name)).Should(ConsistOf(reserved))
+			Eventually(annotationsOf(sm.Name)).ShouldNot(HaveKey(v1alpha1.LateTaintsAnnotation))
+		}
+		Expect(pods("operator")(Default)).To(ContainElement(HaveField("Spec.NodeName", Not(BeEmpty()))))
+		Expect(wrongBindings()).To(BeEmpty())
+	})
 
 	It("is released before it is Ready if its ScheduledPool is deleted", func() {
 		Expect(env.AddMachineTemplates(ctx, "stuck", infrav1.HostMachineSpec{
