@@ -20,6 +20,10 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 var (
@@ -33,26 +37,28 @@ var (
 // addToK0s adds the pending taint to a K0sWorkerConfig. k0smotron joins spec.args into a shell command, and k0s
 // combines the values of a repeated --taints. That argument replaces the taints of a worker profile, which is stored
 // in the workload cluster.
-func addToK0s(config object) (isHeld bool, err error) {
+func addToK0s(config object, hold corev1.Taint) (isHeld bool, err error) {
 	path := []string{"spec", "args"}
 	args, err := config.list(path...)
 	if err != nil {
 		return false, err
 	}
 	if hasTaintsArg(args) {
-		return extendTaintsArg(config, args, path...)
+		return extendTaintsArg(config, hold, args, path...)
 	}
 	if config.mentions(anyPendingTaint) {
 		return true, nil
 	}
 
 	command := strings.Join(args, " ")
-	usesTaintsOfProfile := k0sProfile.MatchString(command) && !k0sTaints.MatchString(command)
+	// Without an argument, the host has the profile "default". Only a user who asks for the hold can rule out its taints.
+	mayHaveProfile := k0sProfile.MatchString(command) || taints.IsAutomaticHold(hold)
+	usesTaintsOfProfile := mayHaveProfile && !k0sTaints.MatchString(command)
 	hasUnseenTaints := usesTaintsOfProfile || k0sComputedTaints.MatchString(command)
 	if hasUnseenTaints || config.mentions(competingTaints) {
 		return false, nil
 	}
 
 	// The argument goes first, because a line break at the end of the last one ends the command.
-	return true, config.setList(slices.Insert(args, 0, "--taints="+pendingTaint), path...)
+	return true, config.setList(slices.Insert(args, 0, "--taints="+hold.ToString()), path...)
 }

@@ -21,29 +21,31 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 )
 
 // kubeletConfigArg names kubelet configuration files. In older releases, nodeTaints replaces their taints.
 var kubeletConfigArg = regexp.MustCompile(`^(--)?config(-dir)?=`)
 
-func addToK3s(config object) (isHeld bool, err error) {
-	return addToAgentConfig(config, "spec", "agentConfig", "kubeletArgs")
+func addToK3s(config object, hold corev1.Taint) (isHeld bool, err error) {
+	return addToAgentConfig(config, hold, "spec", "agentConfig", "kubeletArgs")
 }
 
-func addToRKE2(config object) (isHeld bool, err error) {
-	return addToAgentConfig(config, "spec", "agentConfig", "kubelet", "extraArgs")
+func addToRKE2(config object, hold corev1.Taint) (isHeld bool, err error) {
+	return addToAgentConfig(config, hold, "spec", "agentConfig", "kubelet", "extraArgs")
 }
 
 // addToAgentConfig adds the pending taint to a KThreesConfig or an RKE2Config. RKE2 embeds the agent of k3s, so they
 // differ only in the path of the kubelet's arguments.
-func addToAgentConfig(config object, argsPath ...string) (isHeld bool, err error) {
+func addToAgentConfig(config object, hold corev1.Taint, argsPath ...string) (isHeld bool, err error) {
 	args, err := config.list(argsPath...)
 	if err != nil {
 		return false, err
 	}
 	if hasTaintsArg(args) {
-		return extendTaintsArg(config, args, argsPath...)
+		return extendTaintsArg(config, hold, args, argsPath...)
 	}
 	if config.mentions(anyPendingTaint) {
 		return true, nil
@@ -59,7 +61,7 @@ func addToAgentConfig(config object, argsPath ...string) (isHeld bool, err error
 	if err != nil {
 		return false, err
 	}
-	return true, config.setList(append(taints, pendingTaint), taintsPath...)
+	return true, config.setList(append(taints, hold.ToString()), taintsPath...)
 }
 
 // hasUnreadableDropIn reports whether spec.files extends the agent's configuration with content that is encoded, or

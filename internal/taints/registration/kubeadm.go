@@ -20,16 +20,16 @@ import (
 	"errors"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	corev1 "k8s.io/api/core/v1"
 )
 
 // addToKubeadm adds the pending taint to a KubeadmConfig.
 //
 // kubeadm passes nodeRegistration.taints to the kubelet as --register-with-taints, unless kubeletExtraArgs
 // contains that argument. In that case kubeadm ignores the list, so the taint is added to the argument.
-func addToKubeadm(config object) (isHeld bool, err error) {
+func addToKubeadm(config object, hold corev1.Taint) (isHeld bool, err error) {
 	registration, err := config.ensure("spec", "joinConfiguration", "nodeRegistration")
 	if err != nil {
 		return false, err
@@ -38,14 +38,14 @@ func addToKubeadm(config object) (isHeld bool, err error) {
 	switch args := registration["kubeletExtraArgs"].(type) {
 	case map[string]any: // In v1beta1, the arguments are a map from name to value.
 		if value, ok := args[registerWithTaintsArg].(string); ok {
-			args[registerWithTaintsArg] = appendPendingTaint(value)
+			args[registerWithTaintsArg] = appendPendingTaint(value, hold)
 			return true, nil
 		}
 	case []any: // In v1beta2, the arguments are a list of name and value pairs with unique names.
 		for _, item := range args {
 			arg, _ := item.(map[string]any)
 			if value, ok := arg["value"].(string); ok && arg["name"] == registerWithTaintsArg {
-				arg["value"] = appendPendingTaint(value)
+				arg["value"] = appendPendingTaint(value, hold)
 				return true, nil
 			}
 		}
@@ -56,12 +56,15 @@ func addToKubeadm(config object) (isHeld bool, err error) {
 		return false, errors.New("nodeRegistration.taints must be a list")
 	}
 
-	const effect = string(corev1.TaintEffectNoSchedule)
-	if !slices.ContainsFunc(taints, func(item any) bool {
+	isPending := func(item any) bool {
 		taint, _ := item.(map[string]any)
-		return taint["key"] == v1alpha1.PendingTaint && taint["effect"] == effect
-	}) {
-		registration["taints"] = append(taints, map[string]any{"key": v1alpha1.PendingTaint, "effect": effect})
+		return taint["key"] == hold.Key && taint["effect"] == string(hold.Effect)
 	}
-	return true, nil
+	if slices.ContainsFunc(taints, isPending) {
+		return true, nil
+	}
+
+	added, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&hold)
+	registration["taints"] = append(taints, added)
+	return true, err
 }

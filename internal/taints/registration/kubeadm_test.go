@@ -51,7 +51,7 @@ func TestAddToKubeadmKeepsTheUsersTaints(t *testing.T) {
 			}
 			g, config := NewWithT(t), &unstructured.Unstructured{}
 			g.Expect(yaml.Unmarshal([]byte(manifest(row.registration)), &config.Object)).To(Succeed())
-			g.Expect(addToKubeadm(config.Object)).To(BeTrue())
+			g.Expect(addToKubeadm(config.Object, holdOnRequest)).To(BeTrue())
 			g.Expect(yaml.Marshal(config.Object)).To(MatchYAML(manifest(row.want)))
 		})
 	}

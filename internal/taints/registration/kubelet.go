@@ -21,6 +21,8 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
+
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
@@ -28,8 +30,6 @@ const (
 	// registerWithTaintsArg is the kubelet argument that lists the taints with which a Node registers. Its last
 	// occurrence replaces earlier ones, and the taints of all configuration files.
 	registerWithTaintsArg = "register-with-taints"
-	// pendingTaint is the pending taint as command lines spell it.
-	pendingTaint = v1alpha1.PendingTaint + ":NoSchedule"
 )
 
 var (
@@ -45,14 +45,14 @@ var (
 
 // appendPendingTaint adds the pending taint to a comma-separated list of key[=value]:Effect entries, unless the list
 // already contains it.
-func appendPendingTaint(list string) string {
+func appendPendingTaint(list string, hold corev1.Taint) string {
 	switch {
 	case list == "":
-		return pendingTaint
+		return hold.ToString()
 	case anyPendingTaint.MatchString(list):
 		return list
 	default:
-		return list + "," + pendingTaint
+		return list + "," + hold.ToString()
 	}
 }
 
@@ -62,7 +62,7 @@ func hasTaintsArg(args []string) bool {
 
 // extendTaintsArg adds the pending taint to the last register-with-taints in args, and stores args at a path. An item
 // of args can hold several arguments. It changes nothing unless the value is a literal list of taints.
-func extendTaintsArg(config object, args []string, path ...string) (isHeld bool, err error) {
+func extendTaintsArg(config object, hold corev1.Taint, args []string, path ...string) (isHeld bool, err error) {
 	for i, item := range slices.Backward(args) {
 		start := strings.LastIndex(item, registerWithTaintsArg)
 		if start < 0 {
@@ -73,7 +73,7 @@ func extendTaintsArg(config object, args []string, path ...string) (isHeld bool,
 		if groups == nil {
 			return false, nil
 		}
-		args[i] = item[:start] + groups[1] + appendPendingTaint(groups[2]) + groups[3]
+		args[i] = item[:start] + groups[1] + appendPendingTaint(groups[2], hold) + groups[3]
 		return true, config.setList(args, path...)
 	}
 	return false, nil

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package registration makes a Node register with the pending taint of holdUntilTainted. It knows where each supported
+// Package registration makes a Node register with the pending taint. It knows where each supported
 // kind of bootstrap object takes a taint.
 package registration
 
@@ -22,6 +22,11 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -33,7 +38,7 @@ const group = "bootstrap.cluster.x-k8s.io"
 const Obstacle = "a worker profile, a file or a command can set the Node's taints"
 
 // adders implements [AddPendingTaint] for each supported kind.
-var adders = map[string]func(config object) (isHeld bool, err error){
+var adders = map[string]func(config object, hold corev1.Taint) (isHeld bool, err error){
 	"K0sWorkerConfig": addToK0s,
 	"KThreesConfig":   addToK3s,
 	"KubeadmConfig":   addToKubeadm,
@@ -58,8 +63,19 @@ func SupportedKinds() string {
 // It returns false and leaves the object unchanged if the kind is not supported, or if it cannot see the taints of the
 // Node. The pending taint could then replace or repeat one of them.
 func AddPendingTaint(config *unstructured.Unstructured) (isHeld bool, err error) {
+	return add(config, corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule})
+}
+
+// AddAutomaticHold is like [AddPendingTaint] for the hold that gives way to the Pods that the Node needs. It keeps a
+// pending taint that the object already has.
+func AddAutomaticHold(config *unstructured.Unstructured) error {
+	_, err := add(config, taints.AutomaticHold())
+	return err
+}
+
+func add(config *unstructured.Unstructured, hold corev1.Taint) (isHeld bool, err error) {
 	if !Supports(config.GroupVersionKind().GroupKind()) {
 		return false, nil
 	}
-	return adders[config.GetKind()](config.Object)
+	return adders[config.GetKind()](config.Object, hold)
 }

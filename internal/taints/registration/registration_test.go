@@ -20,6 +20,8 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
 	. "github.com/onsi/gomega"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"pgregory.net/rapid"
@@ -27,6 +29,11 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
+)
+
+var (
+	holdOnRequest = corev1.Taint{Key: v1alpha1.PendingTaint, Effect: corev1.TaintEffectNoSchedule}
+	pendingTaint  = holdOnRequest.ToString()
 )
 
 // row holds a spec and the expected spec in YAML, without the outer braces. OURS stands for the pending taint.
@@ -133,6 +140,36 @@ func TestAddPendingTaintKeepsTheTaintsOfK3sAndRKE2(t *testing.T) {
 	}
 }
 
+func TestAddAutomaticHoldOnlyIfItReplacesNoTaintOfTheUser(t *testing.T) {
+	const hold = "KEY=automatic:NoSchedule"
+	kubeadm := func(registration string) string {
+		return `joinConfiguration: {nodeRegistration: {` + registration + `}}`
+	}
+	for name, row := range map[string]struct{ kind, spec, want string }{
+		"kubeadm": {"KubeadmConfig", ``, kubeadm(`taints: [{key: KEY, value: automatic, effect: NoSchedule}]`)},
+		"the kubelet's argument": {"KubeadmConfig",
+			kubeadm(`kubeletExtraArgs: {register-with-taints: "a:NoExecute"}`), kubeadm(`kubeletExtraArgs: {register-with-taints: "a:NoExecute,` + hold + `"}`)},
+		"the user's own hold":          {"KubeadmConfig", kubeadm(`taints: [{key: KEY, effect: NoSchedule}]`), alreadyHeld},
+		"k0s with taints":              {"K0sWorkerConfig", `args: ["--taints=a:NoExecute"]`, `args: ["--taints=` + hold + `", "--taints=a:NoExecute"]`},
+		"k0s with its default profile": {"K0sWorkerConfig", `args: ["--labels=a=b"]`, notHeld},
+		"RKE2":                         {"RKE2Config", ``, `agentConfig: {nodeTaints: ["` + hold + `"]}`},
+		"k3s with a kubelet file":      {"KThreesConfig", `agentConfig: {kubeletArgs: [config=/a]}`, notHeld},
+		"an unknown kind":              {"TalosConfig", ``, notHeld},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			config := newConfig(g, row.kind, row.spec)
+			want := config.DeepCopy()
+			if row.want != alreadyHeld && row.want != notHeld {
+				want = newConfig(g, row.kind, row.want)
+			}
+
+			g.Expect(AddAutomaticHold(config)).To(Succeed())
+			g.Expect(config).To(Equal(want))
+		})
+	}
+}
+
 func TestAddPendingTaintLeavesOtherKindsUnchanged(t *testing.T) {
 	checkRows(t, "TalosConfig", map[string]row{"no taints": {``, notHeld}})
 
@@ -152,7 +189,7 @@ func TestAddPendingTaintNamesAMalformedFieldWithoutItsValue(t *testing.T) {
 func checkOnlyInserts(g Gomega, arg string) {
 	config := object{"spec": map[string]any{"args": []any{arg}}}
 	for range 2 {
-		g.Expect(addToK0s(config)).Error().NotTo(HaveOccurred())
+		g.Expect(addToK0s(config, holdOnRequest)).Error().NotTo(HaveOccurred())
 	}
 	args, err := config.list("spec", "args")
 	g.Expect(err).NotTo(HaveOccurred())

@@ -22,6 +22,8 @@ import (
 	"encoding/json"
 	"fmt"
 
+	appsv1 "k8s.io/api/apps/v1"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -37,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
 
@@ -131,6 +134,7 @@ var _ = DescribeTable("A hold keeps pending Pods off the Node of the documented 
 		}
 	},
 	Entry("without any setting", "held-automatically", false, nil, []string{batch}, holdUntilTainted(false)),
+	Entry("without any setting, if the manager is stopped when the Node becomes Ready", "held-automatically-stopped", true, nil, []string{batch}, holdUntilTainted(false)),
 	Entry("while the manager runs", "held-running", false, nil, []string{batch}),
 	Entry("if the manager is stopped when the Node becomes Ready", "held-stopped", true, nil, []string{batch}),
 	Entry("if the templates come from a pool", "held-follower", true, nil, []string{batch}, followingPool("held-follower")),
@@ -138,3 +142,38 @@ var _ = DescribeTable("A hold keeps pending Pods off the Node of the documented 
 		[]bootstrapv1.Arg{{Name: "register-with-taints", Value: new("dedicated=ml:PreferNoSchedule")}},
 		[]string{batch, "dedicated=ml:PreferNoSchedule"}),
 )
+
+var _ = It("A Node that registers with the automatic hold becomes usable with a CNI that tolerates only not-ready", func() {
+	const name = "narrow-cni"
+	labels := map[string]string{"app": "cni"}
+	expectations.Create(ctx, workload.Client, &appsv1.DaemonSet{
+		ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "cni"},
+		Spec: appsv1.DaemonSetSpec{Selector: &metav1.LabelSelector{MatchLabels: labels}, Template: corev1.PodTemplateSpec{
+			ObjectMeta: metav1.ObjectMeta{Labels: labels},
+			Spec: corev1.PodSpec{
+				HostNetwork: true,
+				Tolerations: []corev1.Toleration{{Key: corev1.TaintNodeNotReady, Operator: corev1.TolerationOpExists}},
+				Containers:  []corev1.Container{{Name: "cni", Image: images.Workload}},
+			},
+		}},
+	})
+	cniPods := func(g Gomega) []corev1.Pod {
+		list := &corev1.PodList{}
+		g.Expect(workload.Client.List(ctx, list, client.MatchingLabels(labels), client.MatchingFields{"spec.nodeName": name})).To(Succeed())
+		return list.Items
+	}
+	intolerant := createPod(name+"-intolerant", name, func(p *corev1.Pod) { p.Spec.Tolerations = nil })
+	tolerant := createPod(name+"-tolerant", name)
+
+	sm := create(name, fromDocs())
+	Eventually(cniPods).Should(ConsistOf(HaveField("Status.Phase", corev1.PodRunning)))
+	cni := cniPods(Default)[0]
+	config := expectations.Get(ctx, env.Client, &bootstrapv1.KubeadmConfig{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: name}})(Default)
+	Expect(config.Spec.JoinConfiguration.NodeRegistration.Taints).To(HaveValue(ContainElement(taints.AutomaticHold())))
+
+	Expect(env.InstallCNI(ctx, client.ObjectKeyFromObject(sm))).To(Succeed())
+	expectRunning(tolerant)
+	Eventually(expectations.Get(ctx, workload.Client, expectations.NewNode(name))).Should(HaveField("Annotations", Not(HaveKey(v1alpha1.LateTaintsAnnotation))))
+	Expect(cniPods(Default)).To(ConsistOf(And(HaveField("UID", cni.UID), HaveField("DeletionTimestamp", BeNil()))))
+	Expect(expectations.Get(ctx, workload.Client, intolerant)(Default).Spec.NodeName).To(BeEmpty())
+})

@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
@@ -41,15 +42,15 @@ import (
 
 const k0sTaintsFlag = "--taints="
 
-// k0sHost is a ScheduledMachine with holdUntilTainted and a K0sWorkerConfig. Its Machine has no host until join is called.
+// k0sHost is a ScheduledMachine with a K0sWorkerConfig. Its Machine has no host until join is called.
 type k0sHost struct{ sm *v1alpha1.ScheduledMachine }
 
-func createK0sHost(name string, args ...string) k0sHost {
+func createK0sHost(name string, holdUntilTainted bool, args ...string) k0sHost {
 	GinkgoHelper()
 	spec := must(json.Marshal(map[string][]string{"args": args}))
 	sm := environment.ScheduledMachine(clusterName, name, environment.Taints(declaredTaint))
 	sm.Spec.BootstrapSpec = environment.Embedded(bootstrapv1.GroupVersion.String(), "K0sWorkerConfig", string(spec))
-	sm.Spec.HoldUntilTainted = true
+	sm.Spec.HoldUntilTainted = holdUntilTainted
 
 	h := k0sHost{create(env.Client, sm)}
 	h.expectUpToDate()
@@ -118,8 +119,8 @@ var _ = It("An upgrade and a rollback keep held Machines with a K0sWorkerConfig 
 	var starting, running []k0sHost
 	addHosts := func(name string, args ...string) (createdArgs []string) {
 		GinkgoHelper()
-		starting = append(starting, createK0sHost(name+"-starting", args...))
-		h := createK0sHost(name+"-running", args...)
+		starting = append(starting, createK0sHost(name+"-starting", true, args...))
+		h := createK0sHost(name+"-running", true, args...)
 		h.join()
 		running = append(running, h)
 		return h.args()
@@ -159,4 +160,18 @@ var _ = It("An upgrade and a rollback keep held Machines with a K0sWorkerConfig 
 		h.join()
 	}
 	Expect(machineCreationsAndDeletions()).To(HaveLen(len(starting)+len(running)), "each Machine was created once, and none was deleted")
+})
+
+var _ = It("A host that will register with the automatic hold blocks an uninstall that keeps it, and is released after a rollback", func() {
+	start(environment.Options{})
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), "testdata/k0sworkerconfigs.yaml")).To(Succeed())
+	runManager(later)
+	h := createK0sHost("starting", false, k0sTaintsFlag+declaredTaint)
+	Expect(h.args()).To(ContainElement(k0sTaintsFlag + v1alpha1.PendingTaint + "=automatic:NoSchedule"))
+	Expect(failureOf("kubectl 5spot uninstall --keep-machines --dry-run")).To(ContainSubstring("Machine default/starting is starting with a taint that only the manager removes"))
+
+	stopManager()
+	runManager(earlier)
+	h.join()
+	Eventually(expectations.Get(ctx, workload.Client, expectations.NewNode(h.sm.Name))).ShouldNot(Satisfy(taints.IsHeld))
 })

@@ -21,6 +21,12 @@ package quickstart_test
 import (
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
+
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -39,7 +45,7 @@ const (
 	hostTaint = "example.com/nights-only"
 )
 
-// reservedHost returns the README's ScheduledMachine with an active schedule, holdUntilTainted, and NoSchedule as its taint's effect.
+// reservedHost returns the README's ScheduledMachine with an active schedule, and NoSchedule as its taint's effect.
 func reservedHost(name string) *v1alpha1.ScheduledMachine {
 	GinkgoHelper()
 	readme, err := doctest.Read("README.md")
@@ -51,7 +57,6 @@ func reservedHost(name string) *v1alpha1.ScheduledMachine {
 	sm.Name = name
 	sm.Spec.Schedule = environment.AlwaysOpen()
 	sm.Spec.NodeTaints = environment.ParseTaints(hostTaint + ":NoSchedule")
-	sm.Spec.HoldUntilTainted = true
 	return sm
 }
 
@@ -84,29 +89,70 @@ func boundPods(g Gomega) (names []string) {
 	return names
 }
 
-// The hosts are Ready as soon as they register. Without holdUntilTainted, the scheduler is then faster than the manager.
-var _ = It("Ten hosts with the README's manifest, holdUntilTainted and a NoSchedule taint get only the waiting Pods that tolerate all their taints", func() {
-	var hosts []*v1alpha1.ScheduledMachine
-	for i := range 10 {
-		name := fmt.Sprintf("reserved-%d", i)
-		hosts = append(hosts, reservedHost(name))
-		onlyThisHost := map[string]string{corev1.LabelHostname: name, poolLabel: "gpu"}
-		createPendingPod(name+"-tolerates-nothing", onlyThisHost)
-		createPendingPod(name+"-tolerates-pool", onlyThisHost, poolTaint)
-		createPendingPod(name+"-tolerates-host", onlyThisHost, hostTaint)
-		createPendingPod(name+"-tolerates-both", onlyThisHost, poolTaint, hostTaint)
-	}
+// addWaitingPods creates four Pods that fit only on one host, of which one tolerates all its taints.
+func addWaitingPods(host string) {
+	GinkgoHelper()
+	onlyThisHost := map[string]string{corev1.LabelHostname: host, poolLabel: "gpu"}
+	createPendingPod(host+"-tolerates-nothing", onlyThisHost)
+	createPendingPod(host+"-tolerates-pool", onlyThisHost, poolTaint)
+	createPendingPod(host+"-tolerates-host", onlyThisHost, hostTaint)
+	createPendingPod(host+"-tolerates-both", onlyThisHost, poolTaint, hostTaint)
+}
 
-	// This cleanup waits for the deletions, so that the other specs do not see these hosts.
-	DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachines --all") })
-	for _, host := range hosts {
-		expectations.Create(ctx, env.Client, host)
-	}
-
+// expectOnlyRightPods waits until the hosts have their Pods. No controller owns the others, so a wrong one would stay.
+func expectOnlyRightPods(hosts ...*v1alpha1.ScheduledMachine) {
+	GinkgoHelper()
 	for _, host := range hosts {
 		Eventually(expectations.NodeTaints(ctx, workload.Client, host.Name)).Should(ConsistOf(poolTaint+":NoSchedule", hostTaint+":NoSchedule"))
 		Eventually(boundPods).Should(ContainElement(host.Name + "-tolerates-both"))
 		Expect(warningsAbout(host.Name)).To(BeEmpty())
 	}
 	Consistently(boundPods).Should(HaveEach(HaveSuffix("-tolerates-both")))
+}
+
+var _ = Describe("The README's manifest with a NoSchedule taint", func() {
+	// The hosts are Ready as soon as they register, so the scheduler would be faster than a hold that is added later.
+	DescribeTable("gives its hosts only the waiting Pods that tolerate all their taints", func(prefix string, count int, holdUntilTainted bool) {
+		var hosts []*v1alpha1.ScheduledMachine
+		for i := range count {
+			host := reservedHost(fmt.Sprint(prefix, "-", i))
+			host.Spec.HoldUntilTainted = holdUntilTainted
+			hosts = append(hosts, host)
+			addWaitingPods(host.Name)
+		}
+
+		// This cleanup waits for the deletions, so that the other specs do not see these hosts.
+		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachines --all") })
+		for _, host := range hosts {
+			expectations.Create(ctx, env.Client, host)
+		}
+		expectOnlyRightPods(hosts...)
+	},
+		Entry("without any setting", "reserved", 20, false),
+		Entry("with holdUntilTainted", "held", 10, true),
+	)
+
+	It("gives a host that joins while the manager is down no wrong Pod either", func() {
+		host := reservedHost("late")
+		addWaitingPods(host.Name)
+
+		meta := metav1.ObjectMeta{Namespace: host.Namespace, Name: host.Name}
+		setStartError := func(message string) {
+			expectations.Edit(ctx, env.Client, &infrav1.HostMachineTemplate{ObjectMeta: metav1.ObjectMeta{Namespace: host.Namespace, Name: "gpu"}},
+				func(t *infrav1.HostMachineTemplate) { t.Spec.Template.Spec.Simulated.StartError = message })
+		}
+		setStartError("not yet")
+		DeferCleanup(setStartError, "")
+		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachines --all") })
+		expectations.Create(ctx, env.Client, host)
+		Eventually(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: meta})).ShouldNot(BeNil())
+
+		restart(func() {
+			expectations.Edit(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: meta}, func(h *infrav1.HostMachine) { h.Spec.Simulated.StartError = "" })
+			Eventually(expectations.NodeTaints(ctx, workload.Client, host.Name)).Should(ConsistOf(poolTaint + ":NoSchedule"))
+			Expect(expectations.Get(ctx, workload.Client, expectations.NewNode(host.Name))(Default)).To(Satisfy(taints.IsHeldAutomatically))
+			Consistently(boundPods).Should(BeEmpty())
+		})
+		expectOnlyRightPods(host)
+	})
 })

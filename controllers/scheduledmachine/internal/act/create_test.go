@@ -20,6 +20,10 @@ import (
 	"context"
 	"testing"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+
 	. "github.com/onsi/gomega"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -29,6 +33,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -72,4 +77,27 @@ func TestCreateNextAdoptsARestoredHostOfThePreviousKind(t *testing.T) {
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(o.Machine.Spec.InfrastructureRef.GroupKind()).To(Equal(host.GroupVersionKind().GroupKind()))
 	g.Expect(o.Machine.Spec.ProviderID).To(Equal("host://1"))
+}
+
+func TestGetsAutomaticHoldOnlyWithInitialTaintsAndWithoutAHoldOnRequest(t *testing.T) {
+	for name, row := range map[string]struct {
+		change    func(*state.Snapshot)
+		hasNotice bool
+		want      bool
+	}{
+		"nothing keeps Pods off": {func(*state.Snapshot) {}, false, false},
+		"something does":         {func(*state.Snapshot) {}, true, true},
+		"holdUntilTainted":       {func(s *state.Snapshot) { s.ScheduledMachine.Spec.HoldUntilTainted = true }, true, false},
+		"the pool's pending taint": {func(s *state.Snapshot) {
+			s.FromPool.Copied.Taints = []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
+		}, true, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := actorWith()
+			a.RecordInitialTaints = func(_ context.Context, _ *v1alpha1.ScheduledMachine, _ *clusterv1.Cluster, machine *clusterv1.Machine) {
+				initial.Declaration{HasNotice: row.hasNotice}.RecordIn(machine.Annotations, Noon)
+			}
+			NewWithT(t).Expect(a.getsAutomaticHold(t.Context(), NewSnapshot(schedule.On, row.change))).To(Equal(row.want))
+		})
+	}
 }
