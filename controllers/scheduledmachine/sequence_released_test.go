@@ -69,7 +69,7 @@ func runUpgradeDuringDrain(t *testing.T, name string, steps func(Gomega, *world)
 		w.management.load(g, "draining-hostmachine", &unstructured.Unstructured{})
 		w.management.load(g, "draining-hostconfig", &unstructured.Unstructured{})
 		w.workload.load(g, "draining-node", &corev1.Node{})
-		w.workload.put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}})
+		w.workload.put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Spec: corev1.PodSpec{Tolerations: podTolerations}})
 		w.budgetBlocks = true
 		w.leavingSeen = storedDrainStart
 		w.stopSeen = storedDrainStart

@@ -226,7 +226,7 @@ func (s *server) Patch(_ context.Context, o client.Object, patch client.Patch, _
 	switch {
 	case stored == nil:
 		return read(nil, o.GetName(), o)
-	case stored.GetResourceVersion() == o.GetResourceVersion() && patch.Type() == types.MergePatchType:
+	case stored.GetResourceVersion() == o.GetResourceVersion() && patch.Type() == types.MergePatchType && kindOf(o) != "Node": // A Node also gets raw patches.
 		return s.write("update", clone(o), o) // The object is unchanged since it was read, so an update equals the patch.
 	}
 	updated := reflect.New(reflect.TypeOf(o).Elem()).Interface().(client.Object)

@@ -219,6 +219,9 @@ func (w *world) admit(verb, kind string) error {
 
 const refusal = "denied by policy"
 
+// podTolerations covers the declared taints of the model and of the stored ScheduledMachines.
+var podTolerations = []corev1.Toleration{{Key: declaredTaint, Operator: corev1.TolerationOpExists}, {Key: "lent", Operator: corev1.TolerationOpExists}}
+
 // run advances the clock by d. A controller runs only after a watched object changes, or when its requeue is due.
 func (w *world) run(d time.Duration) {
 	for end := time.Now().Add(d); ; {
@@ -418,7 +421,7 @@ func (w *world) startPod() {
 	if w.node() != nil && !w.hasTaint(v1alpha1.ClosingTaint) && !w.hasDrainCordon() {
 		w.workload.put(&corev1.Pod{
 			ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"},
-			Spec:       corev1.PodSpec{TerminationGracePeriodSeconds: new(int64(podGracePeriod.Seconds()))},
+			Spec:       corev1.PodSpec{Tolerations: podTolerations, TerminationGracePeriodSeconds: new(int64(podGracePeriod.Seconds()))},
 		})
 	}
 }

@@ -219,7 +219,6 @@ var _ = DescribeTableSubtree("A Cluster that wakes from zero Nodes", func(instal
 var _ = It("A Node without a Machine gets Aether's taint at once, and needs no manager after that", func() {
 	aether := installAether()
 	node := expectations.Create(ctx, workload.Client, expectations.NewNode(uniqueName("foreign")), func(node *corev1.Node) {
-		node.Labels = map[string]string{corev1.LabelOSStable: "linux"}
 		node.Status.Allocatable = corev1.ResourceList{"cpu": resource.MustParse("1"), "memory": resource.MustParse("1Gi"), "pods": resource.MustParse("10")}
 	})
 	Eventually(taintsOf(node.Name)).Should(ConsistOf(aether.taint()))

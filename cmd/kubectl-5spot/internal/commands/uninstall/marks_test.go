@@ -72,7 +72,7 @@ func TestUninstallKnowsEveryAnnotationAndLabel(t *testing.T) {
 
 	onlyRead := []string{
 		"cluster.x-k8s.io/labels-from-machine", "cluster.x-k8s.io/taints-from-machine",
-		"cluster-autoscaler.kubernetes.io/scale-down-disabled", "cluster-autoscaler.kubernetes.io/safe-to-evict",
+		"cluster-autoscaler.kubernetes.io/scale-down-disabled", "cluster-autoscaler.kubernetes.io/safe-to-evict", "karpenter.sh/do-not-disrupt",
 	}
 	others := slices.DeleteFunc(keys, func(key string) bool {
 		isMetricLabel := !strings.Contains(key, "/")
