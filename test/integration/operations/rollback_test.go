@@ -57,6 +57,7 @@ var _ = It("A restore brings back the fields that a rollback erased", expectatio
 	start(environment.Options{})
 	sm := environment.ScheduledMachine(clusterName, "workstation")
 	sm.Spec.TemplatesFrom = &v1alpha1.PoolReference{MachineDeployment: "office"}
+	sm.Spec.NodeVolumeDetachTimeout = "10m" // Otherwise, the earlier CRD would store its default.
 	original := expectations.Create(ctx, env.Client, sm).DeepCopy().Spec
 	run(scripts("operations/backup.md", "Export manifests with kubectl")[0])
 
