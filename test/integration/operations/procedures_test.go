@@ -181,8 +181,16 @@ var _ = Describe("A fleet that the latest release created", Ordered, func() {
 	})
 
 	It("gets a warning if kubectl replace would remove the size of a pool", func() {
-		Expect(outputOf("kubectl get machinedeployment " + f.hibernated.Name + " -o json | jq 'del(.metadata.annotations, .metadata.resourceVersion)' | " +
-			"kubectl replace --dry-run=server -f - 2>&1")).To(And(ContainSubstring(policyWarning), ContainSubstring("use kubectl apply instead of kubectl replace")))
+		// The command gets a conflict if a controller writes the pool at the same time, as after the restore.
+		replace := "kubectl get machinedeployment " + f.hibernated.Name + " -o json | jq 'del(.metadata.annotations, .metadata.resourceVersion)' | " +
+			"kubectl replace --dry-run=server -f - 2>&1 || true"
+		var output string
+		Eventually(func() string {
+			output = outputOf(replace)
+			return output
+		}).ShouldNot(ContainSubstring("(Conflict)"))
+		Expect(output).To(And(ContainSubstring("replaced (server dry run)"),
+			ContainSubstring(policyWarning), ContainSubstring("use kubectl apply instead of kubectl replace")))
 	})
 
 	It("is unchanged by a move, which prints no warning", func() {
