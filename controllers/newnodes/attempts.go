@@ -25,7 +25,7 @@ const (
 	attemptRest = 45 * time.Second
 )
 
-// attempts limits how long a Node is open for each Pod that could run on any Node. Only the scheduler knows whether it fits:
+// attempts limits how long a Node is open for each Pod that may never be bound. Only the scheduler knows whether it fits:
 // one that lacks a volume or a free port would otherwise keep every starting Node open.
 type attempts map[string]attempt
 

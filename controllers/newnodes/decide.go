@@ -70,15 +70,12 @@ const (
 	release
 )
 
-// decide returns the next step for a Node. The first case that matches wins.
+// decide returns the next step for a Node whose hold has not ended. The first case that matches wins.
 func decide(s situation) step {
-	isHeld := taints.IsHeldAutomatically(s.node)
 	switch {
-	case isHeld && s.hasEnded():
-		return release
 	case s.needed != "":
 		return open
-	case isHeld:
+	case taints.IsHeldAutomatically(s.node):
 		return stay
 	case s.wantsHold():
 		return hold

@@ -80,18 +80,18 @@ func (r *reads) findNeeded(ctx context.Context, o obstacles, tried attempts, now
 		return "", nil
 	}
 
-	daemonSet, err := r.findDaemonSet(ctx, o)
+	queued, stuck, err := r.findDaemonSets(ctx, o)
 	if err != nil {
 		return "", err
 	}
 
 	pods, err := r.findPods(ctx, o)
-	return cmp.Or(daemonSet, tried.firstDue(pods, now)), err
+	return cmp.Or(queued, tried.firstDue(append(stuck, pods...), now)), err
 }
 
-// findDaemonSet is the part of [reads.findNeeded] for DaemonSets. Their Pod is made for the Node, so the Node stays open
-// until the scheduler reaches it.
-func (r *reads) findDaemonSet(ctx context.Context, o obstacles) (string, error) {
+// findDaemonSets is the part of [reads.findNeeded] for DaemonSets. Their Pod is made for the Node, so the Node stays open
+// while that Pod is queued. A DaemonSet whose Pod was rejected, or does not fit, gets only attempts.
+func (r *reads) findDaemonSets(ctx context.Context, o obstacles) (queued string, stuck []string, err error) {
 	daemonSets, err := r.daemonSets(ctx)
 	for i := range daemonSets {
 		ds := &daemonSets[i]
@@ -100,12 +100,35 @@ func (r *reads) findDaemonSet(ctx context.Context, o obstacles) (string, error) 
 			continue
 		}
 
-		pods, err := r.podsOf(ctx, ds, o.node)
-		if err != nil || len(pods) == 0 {
-			return name, err
+		pods, err := r.podsOf(ctx, ds)
+		switch {
+		case err != nil:
+			return "", nil, err
+		case len(pods[o.node.Name]) > 0:
+		case r.isStuck(ctx, ds, pods[""], o.node):
+			stuck = append(stuck, name)
+		default:
+			queued = cmp.Or(queued, name)
 		}
 	}
-	return "", err
+	return queued, stuck, err
+}
+
+// isStuck reports whether the scheduler has refused a DaemonSet's Pod for a Node, or the API server would reject that Pod.
+func (r *reads) isStuck(ctx context.Context, ds *appsv1.DaemonSet, waiting []corev1.Pod, node *corev1.Node) bool {
+	for i := range waiting {
+		if mayRunOn(&waiting[i], node) {
+			return slices.ContainsFunc(waiting[i].Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodScheduled })
+		}
+	}
+
+	err := r.dryRun(ctx, ds)
+	return err != nil && !workload.TimedOut(err)
+}
+
+func mayRunOn(pod *corev1.Pod, node *corev1.Node) bool {
+	fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // An invalid term matches no Node.
+	return fits
 }
 
 // findPods is the part of [reads.findNeeded] for the Pods that wait for any Node.
@@ -114,8 +137,7 @@ func (r *reads) findPods(ctx context.Context, o obstacles) (names []string, err 
 	for i := range pods {
 		pod := &pods[i]
 		name := describe("Pod", pod)
-		fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(o.node) // An invalid term matches no Node.
-		if !fits || !o.keepOut(name, &pod.Spec) || !gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
+		if !mayRunOn(pod, o.node) || !o.keepOut(name, &pod.Spec) || !gate.ToleratesAll(pod.Spec.Tolerations, o.others) {
 			continue
 		}
 
@@ -150,11 +172,11 @@ func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []cli
 			continue
 		}
 
-		pods, err := r.podsOf(ctx, ds, node)
+		pods, err := r.podsOf(ctx, ds)
 		if err != nil {
 			return "", err
 		}
-		if len(pods) > 0 {
+		if len(pods[node.Name]) > 0 {
 			continue
 		}
 
@@ -175,8 +197,8 @@ func (r *reads) needsAether(ctx context.Context, node *corev1.Node) (bool, error
 		return false, err
 	}
 
-	pods, err := r.podsOf(ctx, &daemonSets[i], node)
-	return gate.NeedsAetherTaint(&daemonSets[i], pods, node), err
+	pods, err := r.podsOf(ctx, &daemonSets[i])
+	return gate.NeedsAetherTaint(&daemonSets[i], pods[node.Name], node), err
 }
 
 func describe(kind string, o client.Object) string {

@@ -22,6 +22,8 @@ import (
 	"testing"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
+
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	. "github.com/onsi/gomega"
@@ -172,6 +174,40 @@ func TestReconcileKeepsANodeOpenForADaemonSetExactlyUntilItsPodIsBound(t *testin
 	go f.bindings.Delete(&corev1.Pod{})
 	f.Eventually(f.enqueued, time.Minute).Should(Receive(Equal(ctrl.Request{NamespacedName: clusterKey})))
 	f.Expect(f.stateAfter(0)).To(Equal("held"))
+}
+
+func TestReconcileOpensANodeOnlyBrieflyForADaemonSetThatIsStuck(t *testing.T) {
+	for name, block := range map[string]func(*fixture, *appsv1.DaemonSet){
+		"its Pod does not fit": func(f *fixture, ds *appsv1.DaemonSet) {
+			f.bindPodOf(ds, "", corev1.PodCondition{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable})
+		},
+		"its Pod is rejected": func(f *fixture, _ *appsv1.DaemonSet) {
+			f.admissionErr = apierrors.NewForbidden(corev1.Resource("pods"), "", errors.New("violates PodSecurity"))
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newFixture(t)
+			f.addMachine("a")
+			f.register("a", withAutomaticHold)
+			block(f, f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "cni"}, tolerating(corev1.TaintNodeNotReady)))
+			f.Expect(f.stateAfter(0)).To(Equal("open for DaemonSet net/cni"))
+			f.Expect(f.stateAfter(attemptStep)).To(Equal("held"))
+			f.Expect(f.stateAfter(pollInterval)).To(Equal("held"))
+		})
+	}
+}
+
+func TestReconcileHoldsANodeWithAnUnknownNameAgainAfterAnOpening(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("m")
+	f.register("a", withAutomaticHold, withTaint(taints.CloudTaint))
+	f.register("foreign")
+	operator := f.addReplica("operator", "", systempods.CiliumOperator)
+	f.Expect(f.stateAfter(0)).To(Equal("open for Pod net/operator"))
+
+	f.Expect(f.remote.Delete(f.ctx, operator)).To(Succeed())
+	f.Expect(f.stateAfter(openPollInterval)).To(Equal("held"))
+	f.Expect(f.node("foreign")).NotTo(Satisfy(taints.IsHeld))
 }
 
 func TestReconcileOpensANodeForAWebhookThatTimesOutOnlyIfTheAgentIsOverdue(t *testing.T) {

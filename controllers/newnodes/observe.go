@@ -98,6 +98,7 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 	machine := machineOf(s.machines, node)
 	if machine == nil { // A Node that has registered with the hold can have any name.
 		found.awaitsDeclared = object.AnyItem(s.machines, awaitsHeldNode)
+		found.mayHold = found.awaitsDeclared && !found.held.IsZero() && !s.isPaused()
 		return found, nil
 	}
 

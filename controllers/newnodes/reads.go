@@ -104,9 +104,9 @@ func toleratesCloudTaint(pod *corev1.Pod) bool {
 	return gate.ToleratesAll(pod.Spec.Tolerations, []corev1.Taint{{Key: taints.CloudTaint, Value: "true", Effect: corev1.TaintEffectNoSchedule}})
 }
 
-// podsOf returns the Pods of a DaemonSet that are bound to a Node, and are not terminating.
-func (r *reads) podsOf(ctx context.Context, ds *appsv1.DaemonSet, node *corev1.Node) ([]corev1.Pod, error) {
-	byNode, err := r.podsByNode.get(ds.UID, func() (map[string][]corev1.Pod, error) {
+// podsOf returns the Pods of a DaemonSet that are not terminating, by the name of their Node. That name is "" until they are bound.
+func (r *reads) podsOf(ctx context.Context, ds *appsv1.DaemonSet) (map[string][]corev1.Pod, error) {
+	return r.podsByNode.get(ds.UID, func() (map[string][]corev1.Pod, error) {
 		selector, _ := metav1.LabelSelectorAsSelector(ds.Spec.Selector) // The API server has validated it.
 		byNode := map[string][]corev1.Pod{}
 		return byNode, r.forEachPod(ctx, func(pod *corev1.Pod) {
@@ -115,7 +115,6 @@ func (r *reads) podsOf(ctx context.Context, ds *appsv1.DaemonSet, node *corev1.N
 			}
 		}, client.InNamespace(ds.Namespace), client.MatchingLabelsSelector{Selector: selector})
 	})
-	return byNode[node.Name], err
 }
 
 // isSpare reports whether another replica of a waiting Pod is bound.

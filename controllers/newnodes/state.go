@@ -17,7 +17,6 @@ limitations under the License.
 package newnodes
 
 import (
-	"cmp"
 	"maps"
 	"sync/atomic"
 	"time"
@@ -59,6 +58,8 @@ type nodeState struct {
 // milestones holds when this manager first saw each step of a Node's start, so that an outage uses up no deadline. A time is
 // zero until then.
 type milestones struct {
+	// held is when the Node had the automatic hold.
+	held time.Time
 	// ready is when the Node was Ready, and initialized when it also lacked the cloud's taint.
 	ready, initialized time.Time
 	// agentsDue is when it also lacked the taints that can keep the Pods of agents from being created.
@@ -77,17 +78,17 @@ func (c *clusterState) keepOnly(nodes []corev1.Node) {
 // observeMilestones updates and returns the milestones of a Node.
 func (c *clusterState) observeMilestones(node *corev1.Node, now time.Time) milestones {
 	state := c.nodes[node.UID]
-	if !util.IsNodeReady(node) {
-		return state.milestones
+	note := func(milestone *time.Time, isReached bool) {
+		if isReached && milestone.IsZero() {
+			*milestone = now
+		}
 	}
 
-	state.ready = cmp.Or(state.ready, now)
-	if !taints.HasCloudTaint(node) {
-		state.initialized = cmp.Or(state.initialized, now)
-	}
-	if !gate.IsInitializing(node) {
-		state.agentsDue = cmp.Or(state.agentsDue, now)
-	}
+	isReady := util.IsNodeReady(node)
+	note(&state.held, taints.IsHeldAutomatically(node))
+	note(&state.ready, isReady)
+	note(&state.initialized, isReady && !taints.HasCloudTaint(node))
+	note(&state.agentsDue, isReady && !gate.IsInitializing(node))
 	c.nodes[node.UID] = state
 	return state.milestones
 }
