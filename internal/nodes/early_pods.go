@@ -158,7 +158,8 @@ func describeRemaining(node *corev1.Node, late string, result eviction.Result) s
 
 	message := fmt.Sprintf("Pods reached Node %s before the taint %s, which they do not tolerate", node.Name, late)
 	if len(result.Kept) > 0 {
-		message += fmt.Sprintf(". These Pods stay, because an eviction could lose their work: %s. Delete them, or add the toleration to them", status.JoinTruncated(result.Kept))
+		message += fmt.Sprintf(". These Pods stay, because an eviction could lose their work: %s. Add the toleration to them, or delete them. "+
+			"If a Pod's volume is on this Node, add the toleration to its template instead, or its replacement stays Pending", status.JoinTruncated(result.Kept))
 	}
 	if len(blocked) > 0 {
 		slices.Sort(blocked)

@@ -113,7 +113,8 @@ func TestCheckEarlyPodsNamesAPodThatStaysUntilItIsGone(t *testing.T) {
 	l.checkAfter(0, true)
 	for _, delay := range []time.Duration{earlyPodsDelay, time.Second, recheckInterval} {
 		g.Expect(l.checkAfter(delay, false).Warning).To(Equal("Pods reached Node a before the taint workload:NoSchedule, which they do not tolerate. " +
-			"These Pods stay, because an eviction could lose their work: shop/db-a. Delete them, or add the toleration to them"))
+			"These Pods stay, because an eviction could lose their work: shop/db-a. Add the toleration to them, or delete them. " +
+			"If a Pod's volume is on this Node, add the toleration to its template instead, or its replacement stays Pending"))
 	}
 	g.Expect(l.pods()).To(ConsistOf(HaveField("Name", db.Name)))
 

@@ -17,6 +17,7 @@ limitations under the License.
 package taints
 
 import (
+	"slices"
 	"time"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -44,4 +45,13 @@ func EncodeDated(list []Dated) string { return codec.Encode(datedList{Taints: li
 func DecodeDated(text string) []Dated {
 	plain := codec.DecodeOrZero[[]Dated](text)
 	return append(plain, codec.DecodeOrZero[datedList](text).Taints...)
+}
+
+// FindDated returns the entry that has the key, value and effect of a taint.
+func FindDated(list []Dated, taint v1alpha1.NodeTaint) (_ Dated, found bool) {
+	i := slices.IndexFunc(list, func(d Dated) bool { return d.NodeTaint == taint })
+	if i < 0 {
+		return Dated{}, false
+	}
+	return list[i], true
 }

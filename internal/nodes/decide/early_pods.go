@@ -38,7 +38,14 @@ const assumedGap = time.Minute
 // A taint is late if Pods may have overtaken it: the plan adds it to a new Node, or restores it. A running Node that gets a
 // new taint keeps its Pods. Kubernetes itself evicts Pods for the effect NoExecute.
 func dateTaints(in Input, s Snapshot, plan taints.Plan) (late, since []taints.Dated) {
-	for _, taint := range slices.Concat(plan.Owned, plan.Satisfied) {
+	declared := slices.Concat(plan.Owned, plan.Satisfied)
+	for _, t := range LateTaints(s.Node) {
+		if taints.Index(declared, t.NodeTaint) >= 0 { // A new value does not make the earlier Pods right.
+			late = append(late, t)
+		}
+	}
+
+	for _, taint := range declared {
 		if corev1.TaintEffect(taint.Effect) != corev1.TaintEffectNoSchedule {
 			continue
 		}
@@ -50,8 +57,8 @@ func dateTaints(in Input, s Snapshot, plan taints.Plan) (late, since []taints.Da
 		}
 
 		wasMissing := slices.Contains(plan.Added, taint) && !isNew
-		_, wasLate := findDated(LateTaints(s.Node), taint)
-		if wasMissing || wasLate {
+		_, wasLate := taints.FindDated(late, taint)
+		if wasMissing && !wasLate {
 			late = append(late, dated)
 		}
 	}
@@ -62,9 +69,9 @@ func dateTaints(in Input, s Snapshot, plan taints.Plan) (late, since []taints.Da
 // the Node gets it now.
 func firstAdded(in Input, s Snapshot, taint v1alpha1.NodeTaint) (_ time.Time, isNew bool) {
 	known := append(LateTaints(s.Node), taints.DecodeDated(s.Node.Annotations[v1alpha1.TaintsSinceAnnotation])...)
-	stored, isStored := findDated(known, taint)
+	stored, isStored := taints.FindDated(known, taint)
 	wasApplied := slices.Contains(RecordedTaints(s.Node), taint)
-	isInitial := in.Initial.Predates(s.Node) && slices.Contains(in.Initial.List, taint)
+	isInitial := in.Initial.Predates(s.Node, taint)
 	now := s.Now.UTC().Truncate(time.Second) // The times of a Pod have whole seconds too.
 
 	switch {
@@ -79,14 +86,6 @@ func firstAdded(in Input, s Snapshot, taint v1alpha1.NodeTaint) (_ time.Time, is
 	}
 }
 
-func findDated(list []taints.Dated, taint v1alpha1.NodeTaint) (taints.Dated, bool) {
-	i := slices.IndexFunc(list, func(d taints.Dated) bool { return d.NodeTaint == taint })
-	if i < 0 {
-		return taints.Dated{}, false
-	}
-	return list[i], true
-}
-
 // LateTaints returns the taints that the Node's late-taints annotation lists. An invalid annotation lists none.
 func LateTaints(node *corev1.Node) []taints.Dated {
 	return taints.DecodeDated(node.Annotations[v1alpha1.LateTaintsAnnotation])
@@ -98,7 +97,7 @@ func EarlyPods(node *corev1.Node, pods []corev1.Pod) (early, earlyIfSpare []core
 	late := LateTaints(node)
 	for i := range pods {
 		pod := &pods[i]
-		hasOvertaken := slices.ContainsFunc(late, func(t taints.Dated) bool { return overtook(pod, t) })
+		hasOvertaken := slices.ContainsFunc(late, func(t taints.Dated) bool { return overtook(pod, node, t) })
 		namesItsNode := fields.Managers(pod, "spec", "nodeName").Len() > 0 // NoSchedule binds only the scheduler.
 
 		switch {
@@ -113,10 +112,13 @@ func EarlyPods(node *corev1.Node, pods []corev1.Pod) (early, earlyIfSpare []core
 	return early, earlyIfSpare
 }
 
-// overtook reports whether a Pod was bound while a taint should have kept it off.
-func overtook(pod *corev1.Pod, t taints.Dated) bool {
+// overtook reports whether a Pod was bound while a taint should have kept it off, and the taint still would.
+func overtook(pod *corev1.Pod, node *corev1.Node, t taints.Dated) bool {
 	cameLater := t.Since.IsZero() || eviction.BoundAt(pod).After(t.Since)
-	return cameLater && !tolerates(pod, t.Key, t.Value)
+	toleratesNewValue := slices.ContainsFunc(node.Spec.Taints, func(present corev1.Taint) bool {
+		return present.Key == t.Key && present.Effect == corev1.TaintEffectNoSchedule && tolerates(pod, t.Key, present.Value)
+	})
+	return cameLater && !tolerates(pod, t.Key, t.Value) && !toleratesNewValue
 }
 
 // startsNodes reports whether a Pod looks like a part of the CNI or the cloud controller manager.

@@ -84,6 +84,12 @@ func TestForMarksATaintAsLateOnEachNewNodeAndAfterEachRestore(t *testing.T) {
 			fixtures.AddTaint(node, "workload", "")
 			markLate(node, time.Time{})
 		}, fromStart, nil},
+		"a later write changes the value": {func(in *decide.Input, node *corev1.Node) {
+			fixtures.Record(node, declared...)
+			fixtures.AddTaint(node, "workload", "")
+			markLate(node, time.Time{})
+			in.Taints[0].Value = "new"
+		}, fromStart, []taints.Dated{{NodeTaint: v1alpha1.NodeTaint{Key: "workload", Value: "new", Effect: "NoSchedule"}, Since: now}}},
 		"a later write removes the taint": {func(in *decide.Input, node *corev1.Node) {
 			fixtures.Record(node, declared...)
 			markLate(node, time.Time{})
@@ -126,17 +132,18 @@ func TestEarlyPodsAreThoseThatAHoldWouldHaveKeptOff(t *testing.T) {
 		change func(*corev1.Pod)
 		want   string
 	}{
-		"a Pod without tolerations":     {func(*corev1.Pod) {}, early},
-		"a Pod on the host network":     {func(pod *corev1.Pod) { pod.Spec.HostNetwork = true }, early},
-		"a Pod that needs the CNI":      {tolerating(corev1.TaintNodeNotReady), early},
-		"CoreDNS":                       {like(systempods.CoreDNS), early},
-		"Cilium's operator":             {like(systempods.CiliumOperator), earlyIfSpare},
-		"a cloud controller manager":    {like(systempods.HetznerCloudController), earlyIfSpare},
-		"the agent of a CNI":            {like(systempods.CNIAgent), right},
-		"a Pod that tolerates a hold":   {tolerating(v1alpha1.PendingTaint), right},
-		"a tolerating Pod":              {tolerating("workload"), right},
-		"a Pod that predates the taint": {func(pod *corev1.Pod) { pod.CreationTimestamp.Time = tainted }, right},
-		"a finished Pod":                {func(pod *corev1.Pod) { pod.Status.Phase = corev1.PodSucceeded }, right},
+		"a Pod without tolerations":          {func(*corev1.Pod) {}, early},
+		"a Pod on the host network":          {func(pod *corev1.Pod) { pod.Spec.HostNetwork = true }, early},
+		"a Pod that needs the CNI":           {tolerating(corev1.TaintNodeNotReady), early},
+		"CoreDNS":                            {like(systempods.CoreDNS), early},
+		"Cilium's operator":                  {like(systempods.CiliumOperator), earlyIfSpare},
+		"a cloud controller manager":         {like(systempods.HetznerCloudController), earlyIfSpare},
+		"the agent of a CNI":                 {like(systempods.CNIAgent), right},
+		"a Pod that tolerates a hold":        {tolerating(v1alpha1.PendingTaint), right},
+		"a tolerating Pod":                   {tolerating("workload"), right},
+		"a Pod that predates the taint":      {func(pod *corev1.Pod) { pod.CreationTimestamp.Time = tainted }, right},
+		"a Pod that tolerates the new value": {func(pod *corev1.Pod) { pod.Spec.Tolerations = []corev1.Toleration{{Key: "workload", Value: "new"}} }, right},
+		"a finished Pod":                     {func(pod *corev1.Pod) { pod.Status.Phase = corev1.PodSucceeded }, right},
 		"a Pod that names its Node": {func(pod *corev1.Pod) {
 			pod.ManagedFields = []metav1.ManagedFieldsEntry{{Manager: "user", FieldsV1: metav1.NewFieldsV1(`{"f:spec":{"f:nodeName":{}}}`)}}
 		}, right},
@@ -144,6 +151,7 @@ func TestEarlyPodsAreThoseThatAHoldWouldHaveKeptOff(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, node := NewWithT(t), fixtures.ReadyNode()
 			markLate(node, tainted)
+			fixtures.AddTaint(node, "workload", "new")
 			pod := corev1.Pod{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(tainted.Add(time.Second))}}
 			row.change(&pod)
 

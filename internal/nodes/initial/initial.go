@@ -22,8 +22,11 @@ limitations under the License.
 package initial
 
 import (
+	"cmp"
 	"slices"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -38,6 +41,8 @@ type Taints struct {
 	Since time.Time `json:"since"`
 	// List holds the declared taints that keep Pods off a Node. It is empty if the Node can only get a shutdown notice.
 	List []v1alpha1.NodeTaint `json:"taints,omitempty"`
+	// Earlier holds those taints of List that were declared before Since, each with its own time.
+	Earlier []taints.Dated `json:"earlier,omitempty"`
 }
 
 // RecordedOn returns the record of a pool or a Machine. It returns nil if there is none, or if it is invalid.
@@ -51,9 +56,18 @@ func decode(annotations map[string]string) *Taints {
 	return &t
 }
 
-// Predates reports whether the taints were declared before the Node joined. t may be nil.
-func (t *Taints) Predates(node *corev1.Node) bool {
-	return t != nil && !node.CreationTimestamp.Time.Before(t.Since)
+// Predates reports whether a taint was declared before the Node joined. t may be nil.
+func (t *Taints) Predates(node *corev1.Node, taint v1alpha1.NodeTaint) bool {
+	since, isListed := t.declaredAt(taint)
+	return isListed && !node.CreationTimestamp.Time.Before(since)
+}
+
+func (t *Taints) declaredAt(taint v1alpha1.NodeTaint) (_ time.Time, isListed bool) {
+	if t == nil || !slices.Contains(t.List, taint) {
+		return time.Time{}, false
+	}
+	earlier, _ := taints.FindDated(t.Earlier, taint)
+	return cmp.Or(earlier.Since, t.Since), true
 }
 
 // Declaration is what a pool or a ScheduledMachine declares for its next Node.
@@ -83,6 +97,13 @@ func (d Declaration) RecordIn(annotations map[string]string, now time.Time) {
 	stored := decode(annotations)
 	if stored != nil && stored.hasAll(list) {
 		next.Since = stored.Since
+	}
+
+	for _, taint := range list {
+		since, isListed := stored.declaredAt(taint)
+		if isListed && since.Before(next.Since) {
+			next.Earlier = append(next.Earlier, taints.Dated{NodeTaint: taint, Since: since})
+		}
 	}
 	annotations[v1alpha1.InitialTaintsAnnotation] = codec.Encode(next)
 }

@@ -20,6 +20,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -51,10 +53,10 @@ func TestRecordInStartsTheTimeAgainOnlyForANewTaint(t *testing.T) {
 		next Declaration
 		want *Taints
 	}{
-		"no change":          {Declaration{Taints: list(team, gpu)}, &Taints{morning, list(team, gpu)}},
-		"a removed taint":    {Declaration{Taints: list(team)}, &Taints{morning, list(team)}},
-		"a new preference":   {Declaration{Taints: list(team, gpu, preference)}, &Taints{morning, list(team, gpu)}},
-		"a new value":        {Declaration{Taints: list(otherTeam, gpu)}, &Taints{noon, list(otherTeam, gpu)}},
+		"no change":          {Declaration{Taints: list(team, gpu)}, &Taints{Since: morning, List: list(team, gpu)}},
+		"a removed taint":    {Declaration{Taints: list(team)}, &Taints{Since: morning, List: list(team)}},
+		"a new preference":   {Declaration{Taints: list(team, gpu, preference)}, &Taints{Since: morning, List: list(team, gpu)}},
+		"a new value":        {Declaration{Taints: list(otherTeam, gpu)}, &Taints{Since: noon, List: list(otherTeam, gpu), Earlier: []taints.Dated{{NodeTaint: gpu, Since: morning}}}},
 		"only a notice":      {Declaration{HasNotice: true}, &Taints{Since: morning}},
 		"only a preference":  {Declaration{Taints: list(preference)}, nil},
 		"invalid taints":     {Declaration{Taints: list(team), IsInvalid: true}, nil},
@@ -69,17 +71,25 @@ func TestRecordInStartsTheTimeAgainOnlyForANewTaint(t *testing.T) {
 	}
 }
 
-func TestPredatesIsFalseForAnOlderNodeAndForAnInvalidRecord(t *testing.T) {
+func TestPredatesComparesTheNodeWithTheTimeOfEachTaint(t *testing.T) {
 	g := NewWithT(t)
 	joinedAt := func(at time.Time) *corev1.Node {
 		return &corev1.Node{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.NewTime(at)}}
 	}
-	record := &Taints{Since: morning}
-	g.Expect(record.Predates(joinedAt(morning))).To(BeTrue())
-	g.Expect(record.Predates(joinedAt(morning.Add(-time.Second)))).To(BeFalse())
+	edited, noon := &metav1.ObjectMeta{Annotations: map[string]string{}}, morning.Add(5*time.Hour)
+	Declaration{Taints: []v1alpha1.NodeTaint{team}}.RecordIn(edited.Annotations, morning)
+	for _, at := range []time.Time{noon, noon.Add(time.Hour)} {
+		Declaration{Taints: []v1alpha1.NodeTaint{team, gpu}}.RecordIn(edited.Annotations, at)
+	}
+
+	record := RecordedOn(edited)
+	g.Expect(record.Predates(joinedAt(morning), team)).To(BeTrue())
+	g.Expect(record.Predates(joinedAt(morning.Add(-time.Second)), team)).To(BeFalse())
+	g.Expect(record.Predates(joinedAt(morning), gpu)).To(BeFalse())
+	g.Expect(record.Predates(joinedAt(noon), gpu)).To(BeTrue())
 
 	for _, text := range []string{"", "{}", "[]", `{"since":"yesterday"}`} {
 		pool := &metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.InitialTaintsAnnotation: text}}
-		g.Expect(RecordedOn(pool).Predates(joinedAt(morning))).To(BeFalse(), text)
+		g.Expect(RecordedOn(pool).Predates(joinedAt(morning), team)).To(BeFalse(), text)
 	}
 }

@@ -43,7 +43,7 @@ func TestRecordedOnReadsTheMachineAndThePoolOfARelease(t *testing.T) {
 
 			record := RecordedOn(owner)
 			g.Expect(record).To(HaveValue(HaveField("List", declared)))
-			g.Expect(record.Predates(node)).To(BeTrue(), "after an upgrade, a new Node would count as a running one")
+			g.Expect(record.Predates(node, declared[0])).To(BeTrue(), "after an upgrade, a new Node would count as a running one")
 
 			rewritten := maps.Clone(owner.Annotations)
 			Declaration{Taints: declared}.RecordIn(rewritten, record.Since.Add(time.Hour))

@@ -132,7 +132,7 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 		}
 		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodEvictedEvent)).Should(ConsistOf(evictions...))
 		Eventually(expectations.Events(ctx, env.Client, sm, v1alpha1.EarlyPodsRemainEvent)).Should(ConsistOf(
-			ContainSubstring("could lose their work: %[1]s/%[2]s, %[1]s/%[3]s. Delete them", namespace, staying["job"][0].Name, staying["scratch"][0].Name)))
+			ContainSubstring("could lose their work: %[1]s/%[2]s, %[1]s/%[3]s. Add the toleration", namespace, staying["job"][0].Name, staying["scratch"][0].Name)))
 
 		restart(func() {
 			for _, app := range []string{"job", "scratch"} {
