@@ -98,8 +98,8 @@ func (p *plan) findSettings() (blockers []string) {
 			blocker := describe(o) + " " + s.problem
 			machine := p.machineOwning(o)
 			if machine != nil {
-				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node has joined and lost that taint. " +
-					"If the taint stays, remove it from the Node, or delete the Machine"
+				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node is Ready and has lost that taint. " +
+					"If a Ready Node keeps the taint, remove it. If the Node does not become Ready, delete its ScheduledMachine, or the Machine of a pool"
 			}
 			if !slices.Contains(blockers, blocker) {
 				blockers = append(blockers, blocker)
