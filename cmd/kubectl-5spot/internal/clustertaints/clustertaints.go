@@ -43,6 +43,18 @@ func ReadCluster(ctx context.Context, management live.Reader, sm *v1alpha1.Sched
 	return cluster, nil
 }
 
+// FollowedPool returns the name of the pool whose taints the current Node, or else a new Node, gets. It is empty if that
+// Node gets the taints of the Cluster. applied holds the taints that the manager has applied to the current Node.
+func FollowedPool(sm *v1alpha1.ScheduledMachine, current situation.Situation) (name string, applied []v1alpha1.NodeTaint) {
+	switch {
+	case current.Node != nil:
+		return templates.RecordedOn(current.Machine).Pool, current.ScheduledMachine.Status.AppliedNodeTaints
+	case sm.Spec.TemplatesFrom != nil && sm.Spec.TemplatesFrom.LabelsAndTaints:
+		return sm.Spec.TemplatesFrom.MachineDeployment, nil
+	}
+	return "", nil
+}
+
 // Add adds the taints that the Node of a ScheduledMachine gets from its pool, or else from its Cluster.
 func Add(ctx context.Context, management live.Reader, s *situation.Situation) error {
 	if s.ScheduledMachine == nil || s.Node == nil {
@@ -50,10 +62,10 @@ func Add(ctx context.Context, management live.Reader, s *situation.Situation) er
 	}
 
 	cluster, err := ReadCluster(ctx, management, s.ScheduledMachine)
-	name := templates.RecordedOn(s.Machine).Pool
+	name, applied := FollowedPool(s.ScheduledMachine, *s)
 	if name != "" {
 		md, _ := live.ReadFollowedPool(ctx, management, s.ScheduledMachine, name) // The status serves a user who may not read the pool.
-		s.Pool = live.FollowedTaints(name, md, cluster, s.ScheduledMachine.Status.AppliedNodeTaints)
+		s.Pool = live.FollowedTaints(name, md, cluster, applied)
 	} else if cluster != nil {
 		inherited, _ := declared.Inherited(cluster) // NodeTainted reports an invalid variable.
 		s.Pool = &situation.Pool{Taints: inherited}
