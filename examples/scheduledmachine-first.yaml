@@ -9,7 +9,6 @@ spec:
   schedule:
     daysOfWeek: [mon-sun]
     hoursOfDay: ["0-23"]
-  # On a real host, add {key: workload, operator: Exists} to the tolerations of the GPU's driver and device plugin,
-  # and of Node Feature Discovery. Otherwise, the host offers no GPU. gates/nvidia.yaml names their Helm values.
+  # kubectl 5spot preview -f names the DaemonSets that this taint keeps off the host, such as the GPU's device plugin.
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

@@ -20,6 +20,5 @@ spec:
   # NoSchedule keeps off new Pods that do not tolerate the taint. Running Pods stay.
   - {key: nvidia.com/gpu, value: present, effect: NoSchedule}
   # NoExecute also evicts running Pods that do not tolerate the taint, including DaemonSet Pods.
-  # Add {key: dedicated, operator: Exists} to the tolerations of the GPU's driver and device plugin, and of
-  # Node Feature Discovery. Otherwise, the host offers no GPU. gates/nvidia.yaml names their Helm values.
+  # kubectl 5spot preview -f names them, and the DaemonSets that need a toleration, such as the GPU's device plugin.
   - {key: dedicated, value: training, effect: NoExecute}

@@ -28,15 +28,20 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetfixture"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
-// largeFleet returns n hosts of the Cluster lab that follow the SharedSchedule nights, each with a Booking, and n Clusters
-// with a ScheduledPool. Each of these Clusters has its own namespace, and follows nights too.
+var isDiscovery = regexp.MustCompile(`^GET /(api(/[^/]+)?|apis(/[^/]+){0,2})$`).MatchString
+
+// largeFleet returns n hosts of the Cluster lab that follow the SharedSchedule nights, each with a Booking and a taint, and
+// n Clusters with a ScheduledPool. Each of these Clusters has its own namespace, and follows nights too.
 func largeFleet(n int) *fleetfixture.Fleet {
 	f := &fleetfixture.Fleet{Now: time.Now()}
 	nights := &v1alpha1.SharedSchedule{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "nights"}, Spec: fleetfixture.Weekdays("20:00", "06:00")}
@@ -47,6 +52,7 @@ func largeFleet(n int) *fleetfixture.Fleet {
 	for i := range n {
 		host := f.Machine("lab", fmt.Sprint("pc-", i), hours, false)
 		host.Labels = map[string]string{"fleet": "lent"}
+		environment.Taints("lent:NoSchedule")(host)
 		f.Book("lab", host.Name, 72*time.Hour, time.Hour).Spec.ScheduledMachine = host.Name
 
 		first, name := len(f.Objects), fmt.Sprint("dev-", i)
@@ -61,12 +67,12 @@ func largeFleet(n int) *fleetfixture.Fleet {
 func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
 	// A real API server needs two requests for discovery. The fake one needs more, so they are not counted.
 	const n, maxOthers = 40, 25 - 2
-	isDiscovery := regexp.MustCompile(`^GET /apis?(/[^/]+){0,2}$`).MatchString
 	isWrite := func(request string) bool {
 		return !strings.HasPrefix(request, "GET ") && !strings.HasSuffix(request, "/selfsubjectreviews")
 	}
 
 	server := plugintest.LogInToFleet(t, largeFleet(n))
+	server.AddWorkload(t, server.Find("clusters", environment.Namespace, "lab")[0].(*clusterv1.Cluster))
 	for _, row := range []struct {
 		line   string
 		writes int
@@ -103,6 +109,28 @@ func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
 		t.Logf("%s: %d other requests", row.line, len(others))
 		g.Expect(len(requests)-len(others)).To(Equal(row.writes), row.line)
 		g.Expect(len(others)).To(BeNumerically("<=", maxOthers), "%s: %q", row.line, others)
+	}
+}
+
+func TestTaintsOfPoolsCostOneRequestForEachClusterAndAListOfMachines(t *testing.T) {
+	const n = 40
+	count := func(f *fleetfixture.Fleet, line string) int {
+		server := plugintest.LogInToFleet(t, f)
+		_, _, err := plugin.ExecuteLine(t, line)
+		NewWithT(t).Expect(err).NotTo(HaveOccurred(), line)
+		return len(slices.DeleteFunc(server.Requests(), isDiscovery))
+	}
+
+	tainted := largeFleet(n)
+	stored := pool.Taints{List: []v1alpha1.NodeTaint{{Key: "team", Effect: "NoSchedule"}}}
+	for _, o := range tainted.Objects {
+		if md, isPool := o.(*clusterv1.MachineDeployment); isPool {
+			md.Annotations = map[string]string{pool.TaintsAnnotation: codec.Encode(stored)}
+		}
+	}
+
+	for _, line := range []string{"explain sp --all -A", "preview sp --all -A"} {
+		NewWithT(t).Expect(count(tainted, line)-count(largeFleet(n), line)).To(BeElementOf(n, n+1), line)
 	}
 }
 

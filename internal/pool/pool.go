@@ -111,6 +111,9 @@ func (p Pool) Size() sizing.Size {
 // MachineSpec returns the template for the pool's Machines. It must not be modified.
 func (p Pool) MachineSpec() *clusterv1.MachineSpec { return &p.machineTemplate().Spec }
 
+// MachineLabels returns the labels in the pool's Machine template.
+func (p Pool) MachineLabels() map[string]string { return p.machineTemplate().Labels }
+
 func (p Pool) machineTemplate() *clusterv1.MachineTemplateSpec {
 	if mp, ok := p.Object.(*clusterv1.MachinePool); ok {
 		return &mp.Spec.Template

@@ -31,7 +31,9 @@ import (
 	"sync"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
@@ -49,6 +51,8 @@ var servedKinds = map[schema.GroupVersion][]string{
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},
+	corev1.SchemeGroupVersion:                       {"Secret", "Node", "Pod"},
+	appsv1.SchemeGroupVersion:                       {"DaemonSet"},
 
 	{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2"}:      {"HostConfigTemplate"},
 	{Group: "infrastructure.cluster.x-k8s.io", Version: "v1beta2"}: {"HostMachineTemplate"},
@@ -71,14 +75,30 @@ type FleetServer struct {
 // LogInToFleet starts a [FleetServer], and points the plugin's kubeconfig at it.
 func LogInToFleet(t *testing.T, f *fleetfixture.Fleet) *FleetServer {
 	t.Helper()
-	s := &FleetServer{}
-	for _, o := range f.Objects {
+	s, address := serve(t, f.Objects)
+	LogIn(t, address)
+	return s
+}
+
+// AddWorkload starts another server as the workload cluster of a Cluster, and stores its kubeconfig Secret.
+func (s *FleetServer) AddWorkload(t *testing.T, cluster *clusterv1.Cluster, objects ...client.Object) *FleetServer {
+	workload, address := serve(t, objects)
+	s.Put(&corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: cluster.Namespace, Name: cluster.Name + "-kubeconfig", Labels: map[string]string{clusterv1.ClusterNameLabel: cluster.Name}},
+		Type:       clusterv1.ClusterSecretType,
+		Data:       map[string][]byte{"value": []byte(kubeconfigFor(address))},
+	})
+	return workload
+}
+
+func serve(t *testing.T, objects []client.Object) (s *FleetServer, address string) {
+	s = &FleetServer{}
+	for _, o := range objects {
 		s.Put(o)
 	}
 	server := httptest.NewServer(s)
 	t.Cleanup(server.Close)
-	LogIn(t, server.URL)
-	return s
+	return s, server.URL
 }
 
 func resourceOf(o client.Object) string {
@@ -128,7 +148,7 @@ func (s *FleetServer) PutBeforeNextWrite(o client.Object) {
 	}
 }
 
-var objectPath = regexp.MustCompile(`^/apis/[^/]+/[^/]+(?:/namespaces/([^/]+))?/([^/]+)(?:/([^/]+))?$`)
+var objectPath = regexp.MustCompile(`^/(?:api|apis/[^/]+)/[^/]+(?:/namespaces/([^/]+))?/([^/]+)(?:/([^/]+))?$`)
 
 func (s *FleetServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body) // net/http notices a closed connection only after the body has been read.
@@ -165,15 +185,24 @@ func Respond(w http.ResponseWriter, answer any) {
 }
 
 func discover(path string) any {
+	if path == "/api" {
+		return metav1.APIVersions{Versions: []string{corev1.SchemeGroupVersion.Version}}
+	}
+
 	var groups metav1.APIGroupList
 	for version, kinds := range servedKinds {
-		groups.Groups = append(groups.Groups, metav1.APIGroup{Name: version.Group, Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: version.String(), Version: version.Version}}})
-		if path != "/apis/"+version.String() {
+		prefix := "/api/"
+		if version.Group != corev1.GroupName {
+			prefix = "/apis/"
+			groups.Groups = append(groups.Groups, metav1.APIGroup{Name: version.Group, Versions: []metav1.GroupVersionForDiscovery{{GroupVersion: version.String(), Version: version.Version}}})
+		}
+		if path != prefix+version.String() {
 			continue
 		}
 		var resources metav1.APIResourceList
 		for _, kind := range kinds {
-			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: strings.ToLower(kind) + "s", Kind: kind, Namespaced: kind != "SelfSubjectReview"})
+			isNamespaced := kind != "SelfSubjectReview" && kind != "Node"
+			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: strings.ToLower(kind) + "s", Kind: kind, Namespaced: isNamespaced})
 		}
 		return resources
 	}

@@ -40,8 +40,11 @@ const Nowhere = "http://127.0.0.1:1"
 // LogIn points the plugin's kubeconfig at a server, as its management cluster.
 func LogIn(t *testing.T, server string) {
 	t.Helper()
-	content := fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a, namespace: default}}], current-context: a}`, server)
-	t.Setenv("KUBECONFIG", WriteFile(t, content))
+	t.Setenv("KUBECONFIG", WriteFile(t, kubeconfigFor(server)))
+}
+
+func kubeconfigFor(server string) string {
+	return fmt.Sprintf(`{clusters: [{name: a, cluster: {server: %q}}], contexts: [{name: a, context: {cluster: a, namespace: default}}], current-context: a}`, server)
 }
 
 // AddKubeconfigEntry adds a cluster with the address of the management cluster to the kubeconfig of [LogIn].

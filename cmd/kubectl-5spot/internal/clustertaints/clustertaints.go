@@ -55,9 +55,9 @@ func FollowedPool(sm *v1alpha1.ScheduledMachine, current situation.Situation) (n
 	return "", nil
 }
 
-// Add adds the taints that the Node of a ScheduledMachine gets from its pool, or else from its Cluster.
+// Add adds the taints that the current or next Node of a ScheduledMachine gets from its pool, or else from its Cluster.
 func Add(ctx context.Context, management live.Reader, s *situation.Situation) error {
-	if s.ScheduledMachine == nil || s.Node == nil {
+	if s.ScheduledMachine == nil {
 		return nil
 	}
 

@@ -34,5 +34,7 @@ func (p *Preview) HTML(w io.Writer) error {
 		*Preview
 		ShowsBookedHours bool
 		Effects          []section
-	}{p, p.showsBookedHours(), p.effects()})
+		Workloads        []section
+		NotChecked       []string
+	}{p, p.showsBookedHours(), p.effects(), p.untolerated(), p.notChecked()})
 }

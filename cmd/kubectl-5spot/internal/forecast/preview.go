@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
@@ -82,6 +83,8 @@ type Preview struct {
 	// that a new Node would get.
 	Node   string            `json:"node,omitempty"`
 	Taints []situation.Taint `json:"taints,omitempty"`
+	// Untolerated names the workloads that do not tolerate the declared taints of the Node, or of each pool.
+	Untolerated []tolerations.Report `json:"untolerated,omitempty"`
 	// Unseen names the objects that could not be read from the cluster, and gives the error.
 	Unseen string `json:"notLookedAt,omitempty"`
 	// StartsEarly is how long before each window the Machine is created, such as 10m. It is empty if there is no

@@ -161,10 +161,12 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 		fmt.Fprintf(w, "  %s\n", colorize(color, taint.Text, code))
 	}
 
-	writeSection(w, "Shutdown notice", p.Notices...)
-	if p.Unseen != "" {
-		writeSection(w, "Not checked", p.Unseen)
+	for _, s := range p.untolerated() {
+		writeSection(w, s.Title, s.Lines...)
 	}
+
+	writeSection(w, "Shutdown notice", p.Notices...)
+	writeSection(w, "Not checked", p.notChecked()...)
 
 	fmt.Fprintf(w, "\nTime zone database: %s\n%s\n", p.Rules, p.Sum())
 	if p.Money != nil {

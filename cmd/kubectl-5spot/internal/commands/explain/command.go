@@ -39,7 +39,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
@@ -49,7 +51,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Explain the state of a Cluster, a pool, a Machine or a Node",
 		Long: "Explain the state of a Cluster, a pool, a Machine or a Node. The first line has the verdict that `kubectl 5spot status`\n" +
-			"prints, and its cause follows. Times are in the time zone of the schedule.\n\n" +
+			"prints, and its cause follows. Times are in the time zone of the schedule. The last section names the DaemonSets\n" +
+			"and the running Pods that do not tolerate a declared taint, if there are any.\n\n" +
 			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, a ScheduledPool, or else a Cluster.\n" +
 			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a SharedSchedule, a MachineDeployment (md),\n" +
 			"a MachinePool (mp), a NodeGate or a Booking.",
@@ -103,6 +106,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			all = append(all, found...)
 			return err
 		})
+		addUntolerated(ctx, selected.Management, all)
 		if output.Structured() {
 			return cli.PrintResults(output, cmd.OutOrStdout(), all, s.Single(), err)
 		}
@@ -120,10 +124,14 @@ type explanation struct {
 	Sections  []explanationSection `json:"sections"`
 	// Verdict is nil if `kubectl 5spot status` has none, as for a pool without a schedule.
 	Verdict *health.Finding `json:"verdict,omitempty"`
+	// Untolerated has the facts of the sections about the workloads that do not tolerate declared taints.
+	Untolerated []tolerations.Report `json:"untolerated,omitempty"`
 
 	// judgedBy is the object whose verdict applies, and causes holds the messages that follow the verdict.
 	judgedBy selection.Ref
 	causes   []string
+	// taintTargets holds the Nodes from which Untolerated is computed.
+	taintTargets []tolerations.Target
 }
 
 // explanationSection is an [situation.Answer] with the field names of the JSON output.
@@ -162,14 +170,15 @@ func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 // explainObject explains the objects that match ref. One name can match several Nodes, each in a different Cluster.
 func (r *explainRun) explainObject(ctx context.Context, management live.Reader, ref selection.Ref) ([]explanation, error) {
 	var answers []situation.Answer
+	var pools []pool.Pool
 	var err error
 	switch ref.Kind {
 	case kinds.SharedSchedule:
 		answers, err = explainSharedSchedule(ctx, management, ref)
 	case kinds.ScheduledPool:
-		answers, err = explainScheduledPool(ctx, management, ref, r.clusterOf(ref))
+		answers, pools, err = explainScheduledPool(ctx, management, ref, r.clusterOf(ref))
 	case kinds.MachineDeployment, kinds.MachinePool:
-		answers, err = explainPool(ctx, management, ref)
+		answers, pools, err = explainPool(ctx, management, ref)
 	case kinds.Booking:
 		answers, err = explainBooking(ctx, management, ref, r.zoneOf(ctx, management, ref))
 	case kinds.NodeGate:
@@ -186,7 +195,12 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 	if err != nil {
 		return nil, err
 	}
-	return []explanation{newExplanation(ref, answers)}, nil
+
+	e := newExplanation(ref, answers)
+	for _, p := range pools {
+		e.taintTargets = append(e.taintTargets, management.PoolTarget(ctx, p))
+	}
+	return []explanation{e}, nil
 }
 
 func explainMachines(ctx context.Context, management live.Reader, ref selection.Ref) ([]explanation, error) {
@@ -209,16 +223,20 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 			}
 			answers = append(answers, gates...)
 		}
+		targets := []tolerations.Target{management.MachineTarget(ctx, s)}
 		if s.ScheduledMachine == nil {
 			e := newExplanation(selection.RefTo(kinds.Machine, s.Machine), answers)
 			e.judgedBy = poolOfMachine(s.Machine)
+			e.taintTargets = targets
 			all = append(all, e)
 			continue
 		}
 		answers = append(answers, explainLabelsAndTaints(ctx, management, s.ScheduledMachine, s.Machine)...)
 		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
 		ref := selection.RefTo(kinds.ScheduledMachine, s.ScheduledMachine)
-		all = append(all, newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...)))
+		e := newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...))
+		e.taintTargets = targets
+		all = append(all, e)
 	}
 	return all, nil
 }

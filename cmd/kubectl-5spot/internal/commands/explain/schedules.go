@@ -35,29 +35,32 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 )
 
-// explainScheduledPool describes a ScheduledPool and its pools. Unless cluster is empty, it omits the other Clusters.
-func explainScheduledPool(ctx context.Context, management live.Reader, ref selection.Ref, cluster string) ([]situation.Answer, error) {
+// explainScheduledPool describes a ScheduledPool and its pools, which it also returns. Unless cluster is empty, it omits
+// the other Clusters.
+func explainScheduledPool(ctx context.Context, management live.Reader, ref selection.Ref, cluster string) ([]situation.Answer, []pool.Pool, error) {
 	o, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	pool := o.(*v1alpha1.ScheduledPool)
+	sp := o.(*v1alpha1.ScheduledPool)
 	if cluster != "" {
-		limitToCluster(&pool.Spec, cluster)
+		limitToCluster(&sp.Spec, cluster)
 	}
 
-	answers, err := management.ExplainPool(ctx, pool)
+	answers, err := management.ExplainPool(ctx, sp)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
-	answers = append(answers, explainBookingsOf(ctx, management, pool, pool)...)
-	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), nil
+	pools, _ := management.PoolsOf(ctx, sp) // The answers report the error.
+	answers = append(answers, explainBookingsOf(ctx, management, sp, sp)...)
+	return append(answers, explainNoticeAndExceptions(ctx, management, ref)...), pools, nil
 }
 
 // limitToCluster makes a ScheduledPool select only the pools that it has in one of its Clusters.
@@ -70,11 +73,11 @@ func limitToCluster(spec *v1alpha1.ScheduledPoolSpec, cluster string) {
 	}
 }
 
-// explainPool describes a MachineDeployment or MachinePool, and then each of its ScheduledPools.
-func explainPool(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Answer, error) {
+// explainPool describes a MachineDeployment or MachinePool, and then each of its ScheduledPools. It also returns the pool.
+func explainPool(ctx context.Context, management live.Reader, ref selection.Ref) ([]situation.Answer, []pool.Pool, error) {
 	o, err := management.Get(ctx, ref.Kind, ref.Key())
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 
 	answers, schedules, err := management.ExplainSchedulesOf(ctx, o)
@@ -92,7 +95,7 @@ func explainPool(ctx context.Context, management live.Reader, ref selection.Ref)
 			answers = append(answers, a)
 		}
 	}
-	return answers, err
+	return answers, []pool.Pool{pool.Of(o)}, err
 }
 
 // explainSharedSchedule describes the state of a SharedSchedule and lists the objects that use it.

@@ -47,6 +47,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
@@ -55,7 +56,7 @@ import (
 // NewCommand returns the preview command.
 func NewCommand(f cli.Factory) *cobra.Command {
 	var files []string
-	run := &previewRun{started: f.Clock.Now()}
+	run := &previewRun{started: f.Clock.Now(), taintTargets: map[*forecast.Preview][]tolerations.Target{}}
 	cmd := &cobra.Command{
 		Use:   "preview [-f FILE] [NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all]",
 		Short: "Show the calendar, sizes and savings of a schedule, even before you apply it",
@@ -63,7 +64,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			"The calendar adds the times in UTC if they fit in 80 columns, and always with -o html.\n\n" +
 			"NAME is a ScheduledMachine, or else a ScheduledPool, or else a Cluster. cluster/NAME, md/NAME and mp/NAME select\n" +
 			"all schedules of a Cluster or pool. For a ScheduledPool, the preview adds sizes and machine-hours. For a\n" +
-			"ScheduledMachine, it adds the objects that it creates, its taints, and any conflicts with those on its Node.\n\n" +
+			"ScheduledMachine, it adds the objects that it creates, its taints, and any conflicts with those on its Node.\n" +
+			"For both, it names the DaemonSets and the running Pods that do not tolerate a declared taint.\n\n" +
 			"With -f, preview a manifest without applying it. For a SharedSchedule, this lists the pools and ScheduledMachines\n" +
 			"that would change now. It also works without a cluster; the output then lists the checks that were skipped.\n" +
 			"The calendar includes the Bookings in the files. The fields inside bootstrapSpec and infrastructureSpec are\n" +
@@ -125,6 +127,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		default:
 			err = suggestFilenameFlag(previewLive(f, cmd, run, &s), args)
 		}
+		run.addUntolerated(cmd.Context())
 		for _, result := range run.results {
 			result.SeePrice(*price)
 		}
@@ -278,6 +281,8 @@ type previewRun struct {
 	bookings, shownBookings []*v1alpha1.Booking
 
 	results []*forecast.Preview
+	// taintTargets holds the Nodes of each result, which are checked together at the end.
+	taintTargets map[*forecast.Preview][]tolerations.Target
 }
 
 // read calls a function that reads from the cluster, unless the cluster is known to be unavailable.
@@ -345,6 +350,7 @@ func (r *previewRun) previewMachine(ctx context.Context, sm *v1alpha1.ScheduledM
 		}
 		result.See(current, notes)
 		booked = r.readBookings(ctx, result, sm, booked)
+		r.taintTargets[result] = []tolerations.Target{r.machineTarget(ctx, sm, current)}
 	}
 
 	pool.addTo(result)
@@ -387,6 +393,7 @@ func (r *previewRun) previewPool(ctx context.Context, sp *v1alpha1.ScheduledPool
 	booked := r.fileBookingsOfPool(objects, result.From)
 	if len(changes) > 0 {
 		booked = r.readBookings(ctx, result, sp, booked)
+		r.taintTargets[result] = r.poolTargets(ctx, sp, changes)
 	}
 
 	r.showBookings(result, booked)

@@ -108,7 +108,7 @@ spec:
 
 func TestPreviewOfManyHostsSendsNoRequestForEachHost(t *testing.T) {
 	f := &fleetfixture.Fleet{}
-	f.Cluster("ci")
+	cluster := f.Cluster("ci")
 	var hosts []string
 	for i := range 300 {
 		hosts = append(hosts, fmt.Sprintf(hostManifest, i))
@@ -120,6 +120,7 @@ func TestPreviewOfManyHostsSendsNoRequestForEachHost(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
 			server := plugintest.LogInToFleet(t, f)
+			server.AddWorkload(t, cluster)
 			g.Expect(plugin.Execute(t, "preview", argument)).To(And(
 				HavePrefix("300 ScheduledMachines "), ContainSubstring("There is no HostMachineTemplate hosts"), Not(ContainSubstring("Not checked"))))
 			g.Expect(len(server.Requests())).To(BeNumerically("<=", 30), "%q", server.Requests())

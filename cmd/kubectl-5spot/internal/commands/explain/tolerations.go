@@ -1,0 +1,45 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package explain
+
+import (
+	"context"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
+)
+
+// addUntolerated adds the workloads that do not tolerate declared taints to each explanation, as its last sections.
+func addUntolerated(ctx context.Context, management live.Reader, all []explanation) {
+	targets := make([][]tolerations.Target, len(all))
+	for i, e := range all {
+		targets[i] = e.taintTargets
+	}
+
+	for i, reports := range management.CheckTolerations(ctx, targets) {
+		e := &all[i]
+		e.Untolerated = reports
+		for _, report := range reports {
+			if report.NotChecked == "" {
+				e.Sections = append(e.Sections, explanationSection{Summary: report.Title() + ":", Reasons: report.Lines("")})
+			}
+		}
+		for _, failure := range tolerations.DescribeFailures(reports) {
+			e.Sections = append(e.Sections, explanationSection{Summary: failure})
+		}
+	}
+}
