@@ -138,7 +138,25 @@ func TestCommandsSuggestThePoolsOfTheKindThatTheUserMayRead(t *testing.T) {
 	g.Expect(plugin.Execute(t, "stop", "mp/training")).Error().To(MatchError(MatchRegexp("^reading MachinePool training: .* is forbidden")))
 }
 
-func TestExplainPointsToNodesIfAClusterHasOnlyTaints(t *testing.T) {
+func TestExplainShowsTheTaintsOfAPoolThatHasOnlyTheVariable(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	cluster := f.Cluster("dev")
+	cluster.Spec.Topology.Variables = []clusterv1.ClusterVariable{{Name: variables.NodeTaints, Value: apiextensionsv1.JSON{Raw: []byte(`[{"key": "gpu", "effect": "NoSchedule"}]`)}}}
+	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: "gpu"}}
+	f.Deployment("dev", "dev-gpu", 0).Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: "gpu"}
+	f.Deployment("dev", "outside-the-topology", 0)
+	ds := environment.DaemonSet("plugin")
+	ds.Spec.Template.Spec.Tolerations = nil
+	plugintest.LogInToFleet(t, f).AddWorkload(t, cluster, ds)
+
+	for _, argument := range []string{"md/dev-gpu", "cluster/dev"} {
+		NewWithT(t).Expect(plugin.Execute(t, "explain", argument)).To(And(
+			ContainSubstring("The ClusterClass variable nodeTaints applies to it.\n  Each Node should have the taint gpu:NoSchedule.\n"),
+			ContainSubstring("DaemonSet kube-system/plugin selects the Node."), Not(ContainSubstring("outside-the-topology"))), argument)
+	}
+}
+
+func TestExplainPointsToNodesIfAClusterHasTaintsButNoPool(t *testing.T) {
 	taints := []clusterv1.ClusterVariable{{Name: variables.NodeTaints, Value: apiextensionsv1.JSON{Raw: []byte(`[{"key": "gpu", "effect": "NoSchedule"}]`)}}}
 	f := &fleetfixture.Fleet{Now: time.Now()}
 	f.Cluster("plain")

@@ -75,8 +75,7 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 		Expect(mustKubectl("5spot", "explain", object)).To(ContainSubstring(strings.TrimPrefix(object, "md/")))
 		Expect(mustKubectl("5spot", "nodes", object, "-o", "jsonpath={.items[*].pool}")).To(Equal("training"))
 
-		nodes := suggested("`kubectl (5spot nodes \\S+) -n default`", "explain", "cluster/"+example.Name)
-		Expect(mustKubectl(nodes...)).To(MatchRegexp(`training +true +tier`))
+		Expect(mustKubectl("5spot", "explain", "cluster/"+example.Name)).To(MatchRegexp(`(?s)MachineDeployment workload-2-training-.*should have the taint tier=`))
 	})
 
 	It("gives a ScheduledMachine the patches of the class, the taints of its pool and its own label", func() {

@@ -47,7 +47,8 @@ type groupResolver struct {
 	warnings   io.Writer
 	// pauses is true if the result includes the pools for which [HasOwnPause] is true.
 	pauses bool
-	// coversStatus is true if the result includes [groupResolver.otherRowsOf], and reports has the rows of each namespace.
+	// coversStatus is true if the result includes [groupResolver.otherRowsOf], and the pools that have only the taints of
+	// the ClusterClass variable. reports has the rows of each namespace.
 	coversStatus bool
 	reports      memo.Cache[string, *overview.Report]
 	// pools holds the pools of all groups so far, and schedules holds their ScheduledPools.
@@ -133,7 +134,8 @@ func (r *groupResolver) schedulesOf(ctx context.Context, group Ref) ([]Ref, erro
 		if err != nil && !meta.IsNoMatchError(err) { // A missing CRD stops only its own feature.
 			return nil, err
 		}
-		if r.pauses && HasOwnPause(p, schedules) {
+		hasOnlyTaints := r.coversStatus && len(schedules) == 0 && len(r.management.TaintsOfPool(ctx, p).OfVariable) > 0
+		if hasOnlyTaints || (r.pauses && HasOwnPause(p, schedules)) {
 			refs = append(refs, PoolRef(p))
 		} else if len(schedules) == 0 && p.WasScheduled() && !r.coversStatus {
 			fmt.Fprintf(r.warnings, "Warning: %s is left out, because it has no ScheduledPool. %s\n", p, variableNotCovered)

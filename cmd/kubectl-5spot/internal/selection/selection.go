@@ -79,7 +79,8 @@ type Selection struct {
 	Books bool
 	// KeepsPools is true if the command handles a MachineDeployment or MachinePool itself, instead of its schedules.
 	KeepsPools bool
-	// CoversStatus is true if a Cluster also stands for its rows in `kubectl 5spot status` that belong to no schedule.
+	// CoversStatus is true if a Cluster also stands for its rows in `kubectl 5spot status` that belong to no schedule,
+	// and for its pools that have taints but no schedule.
 	CoversStatus bool
 	// NamesMachines is true if a name without a type can also be that of a Machine or Node.
 	NamesMachines bool

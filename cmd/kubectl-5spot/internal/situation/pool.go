@@ -19,6 +19,7 @@ package situation
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,6 +29,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
@@ -61,14 +63,14 @@ func PoolOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) *Pool {
 		return nil
 	}
 
-	declared, hasTaints, _ := variables.NodeTaintsOf(cluster, topologyPool)
+	ofVariable, hasTaints, _ := variables.NodeTaintsOf(cluster, topologyPool)
 	schedule, err := variables.ScheduleOf(cluster, topologyPool)
 	scheduled := topologyPool.Kind == variables.MachineDeployment && (schedule != nil || err != nil)
 	if !hasTaints && !scheduled {
 		return nil
 	}
 
-	allowed, _ := pool.TaintsAllowedOn(machine.Labels, declared) // The Machine's NodeTainted condition names the others.
+	allowed, _ := pool.TaintsAllowedOn(machine.Labels, ofVariable) // The Machine's NodeTainted condition names the others.
 	p := &Pool{Pool: topologyPool, Taints: allowed, Scheduled: scheduled}
 	if schedule != nil {
 		p.Timezone = schedule.Timezone
@@ -110,6 +112,25 @@ func explainPoolMachine(s Situation, a Answer) Answer {
 		a.addReason("The Machine is not Ready: " + withPeriod(ready.Message))
 	}
 	return a
+}
+
+// VariableTaints returns a section with the taints that the ClusterClass variable gives a pool, if there are any.
+func VariableTaints(t declared.Taints) []Answer {
+	if len(t.OfVariable) == 0 {
+		return nil
+	}
+
+	a := Answer{Says: "The ClusterClass variable " + variables.NodeTaints + " applies to it."}
+	for _, taint := range t.OfVariable {
+		if slices.Contains(t.List, taint) { // Otherwise, a ScheduledPool sets another value.
+			a.addDeclaredTaint(taint)
+		}
+	}
+	return []Answer{a}
+}
+
+func (a *Answer) addDeclaredTaint(taint v1alpha1.NodeTaint) {
+	a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
 }
 
 // featureGateHint returns the message for a ClusterClass variable that is set but that no controller has

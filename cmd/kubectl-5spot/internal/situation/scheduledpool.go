@@ -34,7 +34,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // ScheduledPool explains the state of a ScheduledPool's schedule. It omits what the status reports about a single pool,
@@ -79,7 +78,7 @@ func ScheduledPool(sp *v1alpha1.ScheduledPool) Answer {
 	}
 
 	for _, taint := range sp.Spec.NodeTaints {
-		a.addReason("Each Node should have the taint " + taints.Format(taint) + ".")
+		a.addDeclaredTaint(taint)
 	}
 
 	if len(sp.Spec.ShutdownNotice) > 0 {

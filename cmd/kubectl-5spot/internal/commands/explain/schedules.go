@@ -95,7 +95,9 @@ func explainPool(ctx context.Context, management live.Reader, ref selection.Ref)
 			answers = append(answers, a)
 		}
 	}
-	return answers, []pool.Pool{pool.Of(o)}, err
+
+	p := pool.Of(o)
+	return append(answers, situation.VariableTaints(management.TaintsOfPool(ctx, p))...), []pool.Pool{p}, err
 }
 
 // explainSharedSchedule describes the state of a SharedSchedule and lists the objects that use it.
