@@ -84,8 +84,9 @@ type Reconciler struct {
 	readNode         report.ReadNodeFunc
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive.
 	awaitsNodes func(client.ObjectKey) bool
-	// knownOutage is optional.
+	// knownOutage and lookupNodes are optional.
 	knownOutage report.KnownOutageFunc
+	lookupNodes report.LookupNodesFunc
 	explainer   *stuck.Explainer
 	// booked has the key of each Cluster that had Bookings at its last reconcile.
 	booked sync.Map
@@ -122,7 +123,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	nodes := &report.NodeReader{Read: r.whyUnschedulable, Awaits: r.awaitsNodes}
 	observer := newObserver(report.Reader{
 		Evaluator: evaluator, VariableEnabled: r.VariableEnabled, WhyUnschedulable: nodes.WhyUnschedulable, ReadNode: r.readNode,
-		KnownOutage: r.knownOutage, Explainer: r.explainer,
+		KnownOutage: r.knownOutage, LookupNodes: r.lookupNodes, Explainer: r.explainer,
 	})
 	var result ctrl.Result
 	var newStates, newMessages []update

@@ -41,6 +41,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	r.knownOutage = r.Nodes.Clusters.KnownOutage
 	r.whyUnschedulable = r.Nodes.WhyUnschedulable
 	r.readNode = r.Nodes.Cached
+	r.lookupNodes = r.Nodes.Lookup
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.Nodes.NodeChanged = workload.SchedulabilityChanged()
 	r.Nodes.Requests = func(cluster client.ObjectKey) handler.MapFunc {

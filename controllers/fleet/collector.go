@@ -49,6 +49,8 @@ type NodeReader interface {
 	WhyUnschedulable(cluster client.ObjectKey, node string) (why string, known bool)
 	// Cached returns the Node itself, which tells a cordon from a failure.
 	Cached(cluster client.ObjectKey, name string) (node *corev1.Node, known bool)
+	// Lookup finds Nodes by their name or provider ID.
+	Lookup(cluster client.ObjectKey, keys []string) (nodes []corev1.Node, known bool)
 }
 
 // Collector is a Prometheus collector that measures the objects reconciled by the manager.

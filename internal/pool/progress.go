@@ -117,16 +117,7 @@ func (progress *Progress) FindCordons(read func(name string) (node *corev1.Node,
 	}
 }
 
-// ReadProgress reads the Machines of the pool and compares them with its spec.replicas.
-func (p Pool) ReadProgress(ctx context.Context, c client.Reader) (Progress, error) {
-	machines, err := p.Machines(ctx, c)
-	if err != nil {
-		return Progress{}, err
-	}
-	return p.ProgressOf(ctx, c, machines)
-}
-
-// ProgressOf is like [Pool.ReadProgress] for a caller that has read the Machines.
+// ProgressOf compares the Machines of the pool with its spec.replicas.
 func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []clusterv1.Machine) (Progress, error) {
 	removed, deletionTimeout := p.removedMachines(machines)
 	progress := Progress{Hosts: int32(len(machines)), Surplus: p.surplus(machines, int32(len(removed))), DeletionTimeout: deletionTimeout}

@@ -177,7 +177,7 @@ func TestDeletionTimeoutIncludesTheDrainTimeoutThatEndsFirst(t *testing.T) {
 		m := &f.Machines[0]
 		m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}
 		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(7200))
-		g.Expect(pool.Of(f.MD).ReadProgress(t.Context(), NewClientBuilder().WithObjects(m).Build())).To(HaveField("DeletionTimeout", want))
+		g.Expect(pool.Of(f.MD).ProgressOf(t.Context(), NewClientBuilder().Build(), []clusterv1.Machine{*m})).To(HaveField("DeletionTimeout", want))
 	}
 }
 

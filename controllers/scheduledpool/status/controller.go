@@ -81,6 +81,8 @@ type Reconciler struct {
 	ListNodes ListNodesFunc
 	// ReadNode is set in the same way. ScheduledPools with nodeTaints need it. It also tells when a cordoned Node joined.
 	ReadNode report.ReadNodeFunc
+	// LookupNodes is set in the same way. Pools in a Cluster without a control plane need it.
+	LookupNodes report.LookupNodesFunc
 	// AwaitsNodes is set in the same way. It reports whether the unread Nodes of a Cluster are about to arrive.
 	AwaitsNodes func(client.ObjectKey) bool
 	// Closer keeps new Pods off the Nodes without a Machine.
@@ -132,6 +134,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
+	r.LookupNodes = r.Nodes.Lookup
 	r.WhyUnschedulable = r.Nodes.WhyUnschedulable
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
@@ -173,7 +176,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	now := r.Clock.Now()
 	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{
-		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.knownOutage,
+		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.knownOutage, LookupNodes: r.LookupNodes,
 	})
 	seen, err := observer.(*report.Observer).Observe(ctx, pool.Indexed(r.Client), sp, now)
 	if err != nil {

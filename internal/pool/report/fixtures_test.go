@@ -121,6 +121,13 @@ func (f *fixture) readNode(_ client.ObjectKey, name string) (*corev1.Node, bool)
 	return &corev1.Node{}, !f.disconnected
 }
 
+func (f *fixture) lookupNodes(client.ObjectKey, []string) ([]corev1.Node, bool) {
+	if f.disconnected {
+		return nil, false
+	}
+	return f.nodes, true
+}
+
 // cordon adds cordoned Nodes that have joined at a time after the first morning.
 func (f *fixture) cordon(joined time.Duration, names ...string) {
 	for _, name := range names {
@@ -161,7 +168,7 @@ func (f *fixture) client() client.Client {
 }
 
 func (f *fixture) observer() *Observer {
-	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter, KnownOutage: f.knownOutage})
+	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter, KnownOutage: f.knownOutage, LookupNodes: f.lookupNodes})
 }
 
 // update computes the status and its Warnings, and returns Ready as "Status/Reason: Message".

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
@@ -131,8 +132,9 @@ type Observer struct {
 	VariableEnabled bool
 	// WatchFilterValue is the manager's watch filter. Pools and Clusters without that label are reported.
 	WatchFilterValue string
-	// KnownOutage is optional.
+	// KnownOutage and LookupNodes are optional.
 	KnownOutage KnownOutageFunc
+	LookupNodes LookupNodesFunc
 
 	memory   memory
 	waits    waits
@@ -202,6 +204,11 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 			continue
 		}
 
+		reader.LookupNodes = nil
+		if index.Ours(cluster, o.WatchFilterValue) { // The manager never connects to any other Cluster.
+			reader.LookupNodes = o.LookupNodes
+		}
+
 		observed, err := reader.observe(ctx, p, cluster)
 		if err != nil {
 			return seen, err
@@ -231,8 +238,9 @@ type Reader struct {
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
 	ReadNode         ReadNodeFunc
-	// KnownOutage is optional.
+	// KnownOutage and LookupNodes are optional.
 	KnownOutage KnownOutageFunc
+	LookupNodes LookupNodesFunc
 	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
 	Explainer *stuck.Explainer
 }
@@ -291,7 +299,7 @@ func (r Reader) observe(ctx context.Context, p pool.Pool, cluster *clusterv1.Clu
 		observed.pauseMessage = obstacle.Message
 	}
 
-	observed.Progress, err = p.ReadProgress(ctx, r.Evaluator.Reader)
+	observed.Progress, err = ReadProgress(ctx, r.Evaluator.Reader, p, cluster, r.LookupNodes)
 	return observed, err
 }
 
@@ -322,7 +330,7 @@ type WhyUnschedulableFunc func(cluster client.ObjectKey, node string) (reason st
 
 // ExcludeUnschedulable stops counting the Nodes that accept no Pods. Nodes that were missing stay
 // missing until they can be read.
-// Call it before [ComputeStatus], because [Observer.Observe] reads only the management cluster.
+// Call it before [ComputeStatus], because [Observer.Observe] does not check for cordons and taints.
 func (o Observation) ExcludeUnschedulable(why WhyUnschedulableFunc, read ReadNodeFunc) {
 	// This counts the Nodes of each previous outcome that are still missing. Pools without a report share one outcome.
 	explained := map[*v1alpha1.Outcome]int32{}

@@ -50,3 +50,39 @@ func TestStatusStopsCountingTheNodesOfAnUnreachableMachinePool(t *testing.T) {
 	f.cluster.Status.Conditions = nil
 	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
 }
+
+func TestStatusCountsTheNodesOfAClusterWithoutAControlPlane(t *testing.T) {
+	f := newFixture(t)
+	setCondition(f.cluster, clusterv1.ClusterControlPlaneMachinesReadyCondition, metav1.ConditionTrue, clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason, "")
+	f.md.Status.ReadyReplicas = new(int32(0))
+	for _, m := range f.machines {
+		m.Spec.ProviderID = "host://" + m.Name
+		setCondition(m, clusterv1.MachineReadyCondition, metav1.ConditionUnknown, clusterv1.MachineReadyUnknownReason, "Waiting for Cluster control plane")
+		setCondition(m, clusterv1.MachineBootstrapConfigReadyCondition, metav1.ConditionTrue, "Ready", "")
+		setCondition(m, clusterv1.MachineInfrastructureReadyCondition, metav1.ConditionTrue, "Ready", "")
+	}
+	join := func(name string, ready corev1.ConditionStatus) {
+		f.nodes = append(f.nodes, corev1.Node{
+			ObjectMeta: metav1.ObjectMeta{Name: name},
+			Spec:       corev1.NodeSpec{ProviderID: "host://" + name},
+			Status:     corev1.NodeStatus{Conditions: []corev1.NodeCondition{{Type: corev1.NodeReady, Status: ready}}},
+		})
+	}
+
+	join("office-0", corev1.ConditionTrue)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/ScalingUp: .*1 of 2 Nodes.*no Node has the provider ID host://office-1"))
+	join("office-1", corev1.ConditionFalse)
+	f.g.Expect(f.update()).To(MatchRegexp("^False/ScalingUp: .*1 of 2 Nodes.*Node office-1 is not Ready"))
+	f.disconnected = true
+	f.g.Expect(f.update()).To(HavePrefix("False/ScalingUp"), "a lost connection is no recovery")
+
+	f.disconnected = false
+	f.nodes[1].Status.Conditions[0].Status = corev1.ConditionTrue
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"))
+	f.disconnected = true
+	f.g.Expect(f.update()).To(HavePrefix("True/AtDesiredSize: 2 of 2"), "a manager that has not connected yet is no outage")
+
+	f.disconnected = false
+	f.nodes[1].Spec.Unschedulable = true
+	f.g.Expect(f.update()).To(MatchRegexp("^False/NodeCordoned: .*1 of 2 Nodes"))
+}

@@ -115,7 +115,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {
-		b.compare(hosts, p, d)
+		b.compare(hosts, p, cluster, d)
 		if hosts.LateEdge != "" {
 			hosts.LateSince = b.lastChangeOfPool(ctx, p, cluster, d, matching)
 		}
@@ -144,12 +144,12 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 }
 
 // compare fills in the hosts from Cluster API's status of the pool, because the plugin reads no Machines.
-func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d sizing.Decision) {
+func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) {
 	h.LateEdge = d.PendingEdge()
 	h.LastTransition = lastActivation(d)
 	h.Excess = d.DescribeExcess()
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
-	h.ReadyReplicas = countedReplicas(p)
+	h.ReadyReplicas = countedReplicas(p, cluster)
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	switch {
 	case isMachinePool: // It has no ScalingDown condition.
@@ -163,8 +163,13 @@ func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, d sizing.Decision) {
 	h.Behind = d.IsBehind(p.ReadyReplicas(), h.HasSurplus)
 }
 
-// countedReplicas returns status.readyReplicas, which is nil until Cluster API has counted them.
-func countedReplicas(p pool.Pool) *int32 {
+// countedReplicas returns status.readyReplicas, which is nil until Cluster API has counted them. In a Cluster without a
+// control plane, it never does.
+func countedReplicas(p pool.Pool, cluster *clusterv1.Cluster) *int32 {
+	if capi.HasNoControlPlane(cluster) {
+		return nil
+	}
+
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	if isMachinePool {
 		return mp.Status.ReadyReplicas

@@ -218,3 +218,18 @@ func TestTextEndsWithTheFailedHostsOfALargeFleet(t *testing.T) {
 	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
 	g.Expect(text.String()).To(MatchRegexp(`\nNeeds attention\n.* sm/pc-77: .*2026-12-18 08:00 CET.*The host has not joined\n\n.*1 Warning, 299 OK.\n.*\n$`))
 }
+
+func TestReadTrustsTheManagersCountInAClusterWithoutAControlPlane(t *testing.T) {
+	g := NewWithT(t)
+	f := newReportedOffice(t)
+	f.cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{}
+	f.cluster.Status.Conditions = []metav1.Condition{
+		{Type: clusterv1.ClusterControlPlaneMachinesReadyCondition, Reason: clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason},
+	}
+	f.md.Status.ReadyReplicas = new(int32(0))
+
+	report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
+
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(report.Items).To(ContainElement(And(HaveField("Name", "workers"), HaveField("Reason", v1alpha1.PoolAtSizeReason), HaveField("Nodes.Ready", int32(3)))))
+}

@@ -81,6 +81,16 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 		Expect(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: busy.key()})(Default).DeletionTimestamp).To(BeNil())
 	}
 
+	It("counts its Ready Nodes, although Cluster API reports no Machine as Ready", func() {
+		start("counted", shortTimeout)
+		Eventually(expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(HavePrefix("2 of 2 Nodes are Ready"))
+
+		booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: sp.Name}}
+		booking.Spec = v1alpha1.BookingSpec{ClusterName: drainedByManager, ScheduledPool: sp.Name, By: "anna", Until: metav1.NewTime(now.Now().Add(time.Hour))}
+		expectations.Create(ctx, env.Client, booking)
+		Eventually(expectations.Condition(ctx, env.Client, booking, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.BookingNodesReadyReason))
+	})
+
 	It("keeps and reports a host whose drain is blocked, and ends its shrink once the budget is gone", func() {
 		start("blocked", "0s")
 		stop()

@@ -159,6 +159,11 @@ func (r Reader) readProgress(ctx context.Context, p pool.Pool, schedules ...*v1a
 	}
 
 	progress, err := p.ProgressOf(ctx, r.management, machines)
+	cluster, _ := inputs.ReadCluster(ctx, r.management, p.GetNamespace(), p.ClusterName()) // The rest needs no permission for Clusters.
+	if capi.HasNoControlPlane(cluster) && len(schedules) > 0 {
+		progress.Shortfall = "" // Only the manager knows which Nodes are Ready.
+	}
+
 	lacksMessage := slices.ContainsFunc(schedules, func(sp *v1alpha1.ScheduledPool) bool {
 		report, _ := report.ReportsOf(sp).Of(p)
 		return sp.Status.OmittedPools > 0 && report.Message == ""
