@@ -18,7 +18,8 @@ package v1alpha1
 
 // Reasons of Ready on a Booking.
 const (
-	// BookingNodesReadyReason: the Booking has begun, and the Nodes that it adds, if any, accept Pods. Ready is True.
+	// BookingNodesReadyReason: the Booking has begun, and the Nodes that it adds accept Pods. So does at least one Node
+	// of each other booked pool that wants Nodes. Ready is True.
 	BookingNodesReadyReason = "NodesReady"
 	// BookingUpcomingReason: spec.from is in the future. The message names what will run, or what would prevent it.
 	BookingUpcomingReason = "Upcoming"

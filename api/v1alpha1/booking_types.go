@@ -77,7 +77,7 @@ type BookingSpec struct {
 // BookingStatus is the observed state of a Booking.
 type BookingStatus struct {
 	// conditions describe the state in detail. The condition types are Ready and Stalled. Ready is True while the
-	// Nodes that the Booking adds are usable.
+	// Nodes that the Booking adds are usable, and each booked pool that wants Nodes has a usable one.
 	// +optional
 	// +listType=map
 	// +listMapKey=type

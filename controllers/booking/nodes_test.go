@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
 // sized stores applied as the size that the manager has applied, and sets the actual replicas of the pool.
@@ -80,7 +81,7 @@ func withSparePool(saved string) func(*fixture) {
 	}
 }
 
-func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
+func TestReconcilerAwaitsTheNodesThatABookingAddsAndTheFirstNodeOfEachOtherPool(t *testing.T) {
 	type changes = []func(*fixture)
 	officeHours := func(f *fixture) { f.office.Spec.Schedule.HoursOfDay = []string{"9-22"} }
 	startingEarly := func(f *fixture) {
@@ -88,6 +89,7 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		f.office.Spec.StartEarly = "90m"
 	}
 	cordoned := func(f *fixture) { f.nodeProblem = "Node a is cordoned" }
+	gated := func(f *fixture) { f.nodeProblem = "Node a has the taint example.com/agent-not-ready" }
 	unscheduled := func(f *fixture) { f.office.Spec.ClusterName = "dev-2" }
 	later := func(f *fixture) { f.booking.Spec.From = after(time.Hour) }
 	notices := func(f *fixture) { f.office.Spec.ShutdownNotice = []string{"2h", "15m"} }
@@ -110,6 +112,11 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		sized(sizing.Sized, 0, 0)(f)
 		f.office.Spec.Inside.Replicas = new(int32(1))
 	}
+	stopped := func(f *fixture) {
+		stop := &v1alpha1.ScheduleOverride{ObjectMeta: named(inputs.OverrideKey(f.office).Name)}
+		stop.Spec = v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: after(time.Hour)}
+		f.others = append(f.others, stop)
+	}
 	wasStopped := func(f *fixture) { conditions.Set(f.booking, notReady(v1alpha1.OverriddenOffReason, "")) }
 	higherMaximum := func(f *fixture) { f.office.Spec.Inside.Max = new(int32(9)) }
 	maximumEditedToZero := func(f *fixture) { f.workers.Annotations[clusterv1.AutoscalerMaxSizeAnnotation] = "0" }
@@ -125,18 +132,24 @@ func TestReconcilerJudgesOnlyThePoolsThatABookingRaises(t *testing.T) {
 		"a spare pool at night":              {changes{withSparePool("0")}, usable, false},
 		"a pool that has lost its size":      {changes{withSparePool("")}, "False/NoSizeToRestore: MachineDeployment spare", true},
 		"a pool with an invalid saved size":  {changes{withSparePool("many")}, "False/ScaleFailed: MachineDeployment spare", true},
-		"a cordoned Node in office hours":    {changes{officeHours, cordoned}, nothingToWaitFor, false},
+		"a window that has just opened":      {changes{officeHours, withoutNodes}, "False/Starting", false},
+		"a window with one of two Nodes":     {changes{officeHours, sized(sizing.Sized, 2, 2)}, nothingToWaitFor, false},
+		"a window whose Node is gated":       {changes{officeHours, gated}, "False/Starting: .*agent-not-ready", false},
+		"a window whose Node is cordoned":    {changes{officeHours, cordoned}, "False/Starting: .*cordoned", false},
+		"a window for bounds without a Pod":  {changes{officeHours, autoscaled(0, 5, 0), withoutNodes}, nothingToWaitFor, false},
 		"a lowered pool in office hours":     {changes{officeHours, sized(sizing.Sized, 2, 1)}, nothingToWaitFor, false},
-		"an emptied pool in office hours":    {changes{officeHours, sized(sizing.Sized, 2, 0), withoutNodes}, nothingToWaitFor, false},
+		"an emptied pool in office hours":    {changes{officeHours, sized(sizing.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers", false},
 		"a pool that is about to wake":       {changes{officeHours, asleep, withoutNodes}, "False/Starting", false},
 		"a pool that a pause keeps asleep":   {changes{officeHours, asleep, withoutNodes, paused}, "False/SchedulePaused", false},
 		"Nodes that boot after a stop":       {changes{officeHours, wasStopped, withoutNodes}, "False/Starting", false},
+		"a stop in office hours":             {changes{officeHours, stopped, asleep, withoutNodes}, "False/OverriddenOff", false},
 		"a lowered pool at night":            {changes{sized(sizing.Sized, 2, 1)}, usable, false},
 		"an emptied pool at night":           {changes{sized(sizing.Sized, 2, 0), withoutNodes}, "False/ScaledByOthers: .*scale it up", false},
 		"Nodes that boot for the window":     {changes{startingEarly, withoutNodes}, "False/Starting", false},
 		"a peak that another user booked":    {changes{peakBookedByOthers}, usable, false},
 		"a running pinned pool":              {changes{sized(sizing.Pinned, 3, 3)}, "True/ReplicasPinned", false},
 		"a pinned pool without its Nodes":    {changes{sized(sizing.Pinned, 3, 3), withoutNodes}, "False/Starting", false},
+		"a pinned pool whose Node is gated":  {changes{sized(sizing.Pinned, 3, 3), gated}, "False/Starting", false},
 		"an empty pinned pool":               {changes{sized(sizing.Pinned, 3, 0), withoutNodes}, "False/ReplicasPinned", true},
 		"a Cluster without a schedule":       {changes{unscheduled}, "True/NothingMatches: .*no schedule scales the pools of Cluster dev-1 down", false},
 		"that Cluster before the start":      {changes{unscheduled, later}, "False/Upcoming: .*no schedule", false},

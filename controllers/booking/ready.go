@@ -55,16 +55,11 @@ type request struct {
 	// waitsSince is the start of a Booking whose Nodes have not arrived, and otherwise the current time. A job thus keeps
 	// waiting for the Nodes that it woke, even if their regular window opens meanwhile.
 	waitsSince time.Time
-	// wasWaiting is true if the Booking was running but not Ready at the last reconcile, for whatever reason.
-	wasWaiting bool
 }
 
 func requestOf(b *v1alpha1.Booking, now time.Time) request {
 	r := request{Selection: targets.SelectionOf(b), waitsSince: now}
-	reason := conditions.GetReason(b, v1alpha1.ReadyCondition)
-	wasRunning := reason != v1alpha1.BookingUpcomingReason && reason != v1alpha1.BookingEndedReason
-	r.wasWaiting = wasRunning && conditions.IsFalse(b, v1alpha1.ReadyCondition)
-	switch reason {
+	switch conditions.GetReason(b, v1alpha1.ReadyCondition) {
 	case v1alpha1.BookingStartingReason, v1alpha1.PoolScalingBlockedReason, v1alpha1.ClusterUnreachableReason:
 		r.waitsSince = bookings.StartAfter(b, b.CreationTimestamp.Time)
 	}
@@ -152,15 +147,18 @@ func upcoming(b *v1alpha1.Booking, found targets.Result) metav1.Condition {
 // summarize returns the condition of a Booking that has begun: that of the target that most needs attention.
 func (o *observer) summarize(ctx context.Context, found targets.Result, asked request) (metav1.Condition, error) {
 	var worst metav1.Condition
-	var raised targets.Result
+	var awaited targets.Result
 	worstRank := 0
 	for _, t := range found.Targets {
 		o.changesAt(t.Decision.Until())
+		size, isAwaited, err := o.awaitedSize(ctx, found.Cluster, t, asked)
+		if err != nil {
+			return metav1.Condition{}, err
+		}
+
 		ready := remarkOn(t)
-		size, isRaised := raisedSize(t, asked)
-		if isRaised {
-			raised.Targets = append(raised.Targets, t)
-			var err error
+		if isAwaited {
+			awaited.Targets = append(awaited.Targets, t)
 			if ready, err = o.judge(ctx, found.Cluster, t, size); err != nil {
 				return metav1.Condition{}, err
 			}
@@ -175,10 +173,10 @@ func (o *observer) summarize(ctx context.Context, found targets.Result, asked re
 	switch {
 	case worstRank > 0:
 		return worst, nil
-	case len(raised.Targets) > 0:
-		return nodesReady("The booked Nodes of " + raised.Names() + " are usable"), nil
+	case len(awaited.Targets) > 0:
+		return nodesReady("The booked Nodes of " + awaited.Names() + " are usable"), nil
 	default:
-		return nodesReady("The Booking adds no Nodes to " + found.Names() + " now, and does not check whether the others are usable"), nil
+		return nodesReady("The Booking adds no Nodes to " + found.Names() + " now. Each pool that wants Nodes has a usable one"), nil
 	}
 }
 

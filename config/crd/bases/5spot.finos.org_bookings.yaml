@@ -167,7 +167,7 @@ spec:
               conditions:
                 description: |-
                   conditions describe the state in detail. The condition types are Ready and Stalled. Ready is True while the
-                  Nodes that the Booking adds are usable.
+                  Nodes that the Booking adds are usable, and each booked pool that wants Nodes has a usable one.
                 items:
                   description: Condition contains details for one aspect of the current
                     state of this API Resource.

@@ -71,6 +71,28 @@ func TestGoalLeavesOutPausedPools(t *testing.T) {
 	}
 }
 
+func TestGoalOfAStartNeedsAUsableNodeEvenIfReadyCannotShowIt(t *testing.T) {
+	for reason, row := range map[string]struct {
+		goal    goal
+		missing *v1alpha1.Deviation
+	}{
+		v1alpha1.PoolSchedulePausedReason: {goal{on: true, hasPausedPools: true, pausedShortfall: 3}, &v1alpha1.Deviation{Count: 3}},
+		v1alpha1.ScheduleNotFoundReason:   {goal{on: true}, nil}, // Cordoned Nodes are not missing.
+	} {
+		sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{
+			Pools: new(int32(1)), ReadyNodes: new(int32(0)), Outcome: &v1alpha1.Outcome{WantedNodes: 3, MissingNodes: row.missing},
+			Conditions: []metav1.Condition{
+				{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionFalse, Reason: reason},
+				{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue},
+			},
+		}}
+		NewWithT(t).Expect(row.goal.reached(sp)).To(BeFalse(), reason)
+
+		sp.Status.ReadyNodes = new(int32(1))
+		NewWithT(t).Expect(row.goal.reached(sp)).To(BeTrue(), reason)
+	}
+}
+
 func TestGoalIsReachedWhileASharedScheduleIsMissing(t *testing.T) {
 	g, started := NewWithT(t), goal{on: true}
 	sm := &v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{
