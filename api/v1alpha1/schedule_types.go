@@ -234,7 +234,7 @@ type Exception struct {
 	Start string `json:"start,omitempty"`
 
 	// end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
-	// of that day. An active exception that ends at 23:59 also lasts until then.
+	// of that day. An exception that ends at 23:59 also lasts until then.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([01][0-9]|2[0-3]):[0-5][0-9]$')`,message=`must be a time of day as HH:MM, from 00:00 to 23:59; omit 'end' to include the rest of the day`

@@ -199,7 +199,7 @@ func compileTimes(errs *field.ErrorList, fieldPath *field.Path, spec v1alpha1.Ex
 		case err != nil:
 			*errs = append(*errs, invalidValue(fieldPath.Child("end"), spec.End, fmt.Errorf("%w, or %s", err, omitEnd)))
 		}
-		if minute == minutesInDay-1 && ptr.Deref(spec.Active, false) { // As in [closeGaps], 23:59 means midnight.
+		if minute == minutesInDay-1 { // As in [closeGaps], 23:59 means midnight.
 			minute++
 		}
 		end = int64(minute) * secondsInMinute

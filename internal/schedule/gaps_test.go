@@ -26,13 +26,14 @@ import (
 func TestPlanClosesAGapOfOneMinute(t *testing.T) {
 	monday := at(t, "2027-01-04T00:00:00Z")
 	for spec, want := range map[string][]string{
-		`windows: [{days: [mon-tue], start: "00:00", end: "23:59"}]`:                                               {"Mon 00:00 to Wed 00:00"},
-		`windows: [{days: [mon-tue], start: "18:00", end: "17:59"}]`:                                               {"Mon 18:00 to Wed 18:00"},
-		`windows: [{days: [mon], start: "08:00", end: "11:59"}, {days: [mon], start: "12:00", end: "17:59"}]`:      {"Mon 08:00 to Mon 17:59"},
-		`windows: [{days: [mon], start: "08:00", end: "08:00"}, {days: [tue], start: "08:01", end: "09:00"}]`:      {"Mon 08:00 to Tue 08:00", "Tue 08:01 to Tue 09:00"},
-		`windows: [{days: [mon-tue], start: "00:00", end: "23:58"}]`:                                               {"Mon 00:00 to Mon 23:58", "Tue 00:00 to Tue 23:58"},
-		`windows: [{days: [mon], start: "20:00", end: "23:59"}], exceptions: [{from: "2027-01-05", active: true}]`: {"Mon 20:00 to Wed 00:00"},
-		`exceptions: [{from: "2027-01-04", end: "23:59", active: true}, {from: "2027-01-05", active: true}]`:       {"Mon 00:00 to Wed 00:00"},
+		`windows: [{days: [mon-tue], start: "00:00", end: "23:59"}]`:                                                                  {"Mon 00:00 to Wed 00:00"},
+		`windows: [{days: [mon-tue], start: "18:00", end: "17:59"}]`:                                                                  {"Mon 18:00 to Wed 18:00"},
+		`windows: [{days: [mon], start: "08:00", end: "11:59"}, {days: [mon], start: "12:00", end: "17:59"}]`:                         {"Mon 08:00 to Mon 17:59"},
+		`windows: [{days: [mon], start: "08:00", end: "08:00"}, {days: [tue], start: "08:01", end: "09:00"}]`:                         {"Mon 08:00 to Tue 08:00", "Tue 08:01 to Tue 09:00"},
+		`windows: [{days: [mon-tue], start: "00:00", end: "23:58"}]`:                                                                  {"Mon 00:00 to Mon 23:58", "Tue 00:00 to Tue 23:58"},
+		`windows: [{days: [mon], start: "20:00", end: "23:59"}], exceptions: [{from: "2027-01-05", active: true}]`:                    {"Mon 20:00 to Wed 00:00"},
+		`exceptions: [{from: "2027-01-04", end: "23:59", active: true}, {from: "2027-01-05", active: true}]`:                          {"Mon 00:00 to Wed 00:00"},
+		`windows: [{days: [mon-wed], start: "00:00", end: "23:59"}], exceptions: [{from: "2027-01-05", end: "23:59", active: false}]`: {"Mon 00:00 to Tue 00:00", "Wed 00:00 to Thu 00:00"},
 	} {
 		var got []string
 		for _, span := range compiled(t, parseSchedule(t, "{"+spec+"}")).Spans(monday, monday.Add(5*24*time.Hour)) {

@@ -93,7 +93,7 @@ func newOracle(t testing.TB, in Inputs) *oracle {
 	}
 	force := func(exceptions []v1alpha1.Exception) {
 		for _, e := range slices.Backward(exceptions) {
-			if e.End == "23:59" && *e.Active {
+			if e.End == "23:59" {
 				e.End = "24:00"
 			}
 			o.forced = append(o.forced, e)

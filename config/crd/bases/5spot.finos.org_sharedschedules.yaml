@@ -140,7 +140,7 @@ spec:
                     end:
                       description: |-
                         end is the time on the last day at which the exception ends (exclusive), as HH:MM. Defaults to the end
-                        of that day. An active exception that ends at 23:59 also lasts until then.
+                        of that day. An exception that ends at 23:59 also lasts until then.
                       maxLength: 32
                       type: string
                       x-kubernetes-validations:
