@@ -38,6 +38,7 @@ import (
 type Report struct {
 	At time.Time `json:"at"`
 	// Healthy is false if no manager is running, a kind could not be listed, or an item has the health Problem or Unknown.
+	// The command status also clears it if the selection, or one of its names, matches nothing.
 	Healthy bool `json:"healthy"`
 	// Manager explains why no manager seems to be running. It is usually empty.
 	Manager string `json:"manager,omitempty"`

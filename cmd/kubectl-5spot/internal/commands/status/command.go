@@ -107,6 +107,12 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if foundNothing && len(controlPlanes) == 0 {
 			fmt.Fprintf(cmd.ErrOrStderr(), "No resources found%s.\n", scope)
 		}
+
+		shown := shownItems(s, report)
+		if len(shown) == 0 || len(refsWithoutItem(s, shown)) > 0 { // A misspelled name must not look healthy.
+			report.Healthy = false
+		}
+
 		switch w := cmd.OutOrStdout(); {
 		case output.Structured():
 			err = output.Print(w, report)
@@ -188,7 +194,7 @@ func withClusterRows(ctx context.Context, s selection.Selection, management live
 	return refs, nil
 }
 
-// checkAllShown returns an error for each argument without a row, so that a misspelled name does not look healthy.
+// checkAllShown returns an error for each argument without a row.
 func checkAllShown(ctx context.Context, s selection.Selection, management live.Reader, report *overview.Report, namespace, scope string) error {
 	var errs []error
 	for _, ref := range refsWithoutItem(s, shownItems(s, report)) {

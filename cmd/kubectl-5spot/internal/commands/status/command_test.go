@@ -41,6 +41,27 @@ func TestStatusFailsForANameWithoutARow(t *testing.T) {
 	NewWithT(t).Expect(out).To(ContainSubstring("md/workers"))
 }
 
+func TestStatusIsNotHealthyIfASelectionMatchesNothing(t *testing.T) {
+	f := &fleetfixture.Fleet{Now: time.Now()}
+	f.Machine(f.Cluster("dev").Name, "batch", environment.AlwaysOpen(), true)
+	f.Deployment(f.Cluster("unscheduled").Name, "workers", 3)
+	plugintest.LogInToFleet(t, f)
+
+	for args, want := range map[string]string{
+		"dev":                   "true",
+		"--cluster unscheduled": "true",
+		"typo":                  "false",
+		"cluster/typo":          "false",
+		"--cluster typo":        "false",
+		"dev typo":              "false",
+		"-l env=typo":           "false",
+		"-n typo":               "false",
+	} {
+		out, _, _ := plugin.ExecuteLine(t, "status -o jsonpath={.healthy} "+args) // Only a name without a row is an error.
+		NewWithT(t).Expect(out).To(Equal(want), args)
+	}
+}
+
 func TestStatusCountsAndListsThePoolsWithoutASchedule(t *testing.T) {
 	plugintest.LogInToPartlyScheduledFleet(t)
 	const count = `3 pools with 5 Machines have no schedule: 840 machine-hours in 7 days\.`
