@@ -82,9 +82,14 @@ func (r *bookRun) execute(ctx context.Context) (err error) {
 		err = r.book(ctx, r.newBooking(r.Refs[0].Key()))
 	}
 
-	err = r.printBookings(err)
+	if r.output.Format == "name" { // A script needs the names to cancel the Bookings, even if it is interrupted during the wait.
+		err = errors.Join(err, r.printNames())
+	}
 	if r.wait && r.dryRun == cli.DryRunNone {
 		err = errors.Join(err, r.waitForBookings(ctx))
+	}
+	if r.output.Structured() {
+		return cli.PrintResults(r.output, r.cmd.OutOrStdout(), r.printableBookings(), !r.isGroup(r.clusters), err)
 	}
 	return err
 }
@@ -285,18 +290,18 @@ func (r *bookRun) warn(b *v1alpha1.Booking, warnings ...string) {
 	}
 }
 
-// printBookings writes the Bookings in the format of -o, and returns the command's error.
-func (r *bookRun) printBookings(commandErr error) error {
+// printableBookings prepares the Bookings for -o.
+func (r *bookRun) printableBookings() []*v1alpha1.Booking {
 	for _, b := range r.booked {
 		b.SetGroupVersionKind(kinds.Booking)
 		b.ManagedFields = nil
-		if r.output.Format == "name" {
-			commandErr = errors.Join(commandErr, (&printers.NamePrinter{}).PrintObj(b, r.cmd.OutOrStdout()))
-		}
 	}
+	return r.booked
+}
 
-	if r.output.Structured() {
-		return cli.PrintResults(r.output, r.cmd.OutOrStdout(), r.booked, !r.isGroup(r.clusters), commandErr)
+func (r *bookRun) printNames() (err error) {
+	for _, b := range r.printableBookings() {
+		err = errors.Join(err, (&printers.NamePrinter{}).PrintObj(b, r.cmd.OutOrStdout()))
 	}
-	return commandErr
+	return err
 }

@@ -43,7 +43,8 @@ import (
 // stoppedReasons mean that a user keeps the Machines off.
 var stoppedReasons = []string{v1alpha1.OverriddenOffReason, v1alpha1.KillSwitchReason, v1alpha1.ReclaimedReason}
 
-// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that.
+// waitForBookings waits until the Nodes of each awaited Booking are usable, and the status shows that. It
+// updates each Booking to the state that it has read last.
 func (r *bookRun) waitForBookings(ctx context.Context) error {
 	deadline := time.Now().Add(r.timeout)
 	var waits []*bookingWait
@@ -58,6 +59,10 @@ func (r *bookRun) waitForBookings(ctx context.Context) error {
 		return fmt.Sprintf("Booking %s: %s", w.key, w.progress), nil
 	})
 	for i, b := range r.awaited {
+		if waits[i].last != nil {
+			waits[i].last.DeepCopyInto(b)
+		}
+
 		switch {
 		case errs[i] == nil:
 			fmt.Fprintln(r.messages, r.subject(b)+printable.Text(waits[i].progress))
@@ -106,6 +111,8 @@ type bookingWait struct {
 	deadline time.Time
 	// progress is the last message.
 	progress string
+	// last is nil until the Booking has been read.
+	last *v1alpha1.Booking
 }
 
 // poll reports whether the wait is over. It returns an error if waiting cannot help.
@@ -120,6 +127,7 @@ func (w *bookingWait) poll(ctx context.Context, management live.Reader) (bool, e
 	}
 
 	b := o.(*v1alpha1.Booking)
+	w.last = b
 	ready := conditions.Get(b, v1alpha1.ReadyCondition)
 	if ready == nil || ready.ObservedGeneration != b.Generation {
 		return false, nil

@@ -116,6 +116,29 @@ func TestBookPrintsWhatItWaitsForOnStandardError(t *testing.T) {
 	NewWithT(t).Expect(out).NotTo(ContainSubstring("Waiting"))
 }
 
+func TestBookPrintsTheBookingAsItIsAfterTheWait(t *testing.T) {
+	for reason, is := range map[string]metav1.ConditionStatus{v1alpha1.BookingNodesReadyReason: metav1.ConditionTrue, v1alpha1.BookingEndedReason: metav1.ConditionFalse} {
+		f := &fleetfixture.Fleet{Now: time.Now()}
+		f.Schedule(f.Deployment(f.Cluster("dev").Name, "workers", 2), "workers", environment.AlwaysOpen(), 2)
+		f.Book("dev", "ci", 0, time.Hour).Status.Conditions = f.Ready(metav1.ConditionFalse, v1alpha1.BookingStartingReason, "")
+		server := plugintest.LogInToFleet(t, f)
+		server.BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
+			b := server.Find("bookings", "", "ci")[0].(*v1alpha1.Booking).DeepCopy()
+			isExtended := b.Spec.Until.After(f.Now.Add(2 * time.Hour))
+			if isExtended && strings.HasSuffix(r.URL.Path, "/bookings/ci") {
+				b.Status.Conditions[0].Status = is
+				b.Status.Conditions[0].Reason = reason
+				server.Put(b)
+			}
+			return true
+		}
+
+		out, _, err := plugin.ExecuteLine(t, "book dev --name ci --for 4h --wait -o jsonpath={.kind},{.status.conditions[0].reason}")
+		NewWithT(t).Expect(out).To(Equal("Booking," + reason))
+		NewWithT(t).Expect(err == nil).To(Equal(is == metav1.ConditionTrue), "%v", err)
+	}
+}
+
 func TestBookingWaitContinuesIfAStopEndsInTime(t *testing.T) {
 	for stop, continues := range map[time.Duration]bool{time.Hour: true, 4 * time.Hour: false} {
 		g := NewWithT(t)

@@ -209,3 +209,18 @@ func TestResumeKeepsAReclaimThatFollowsItsRead(t *testing.T) {
 	NewWithT(t).Expect(plugin.Execute(t, "resume", "desk")).Error().To(MatchError(ContainSubstring("just set it to Reclaimed")))
 	NewWithT(t).Expect(server.Find("scheduleoverrides", "", "")).To(ConsistOf(reclaim))
 }
+
+func TestStopAndResumePrintTheRemovedOverrideAndThenAnEmptyList(t *testing.T) {
+	for _, command := range []string{"stop", "resume"} {
+		g := NewWithT(t)
+		f := &fleetfixture.Fleet{Now: time.Now()}
+		f.Start(f.Machine(f.Cluster("dev").Name, "desk", v1alpha1.Schedule{OnDemand: true}, false), time.Hour)
+		plugintest.LogInToFleet(t, f)
+
+		line := command + " desk -o jsonpath={.kind},{.items},{.metadata.deletionTimestamp}"
+		out, _, err := plugin.ExecuteLine(t, line)
+		g.Expect(out, err).To(MatchRegexp(`^ScheduleOverride,,\d+`), command)
+		out, _, err = plugin.ExecuteLine(t, line)
+		g.Expect(out, err).To(Equal("List,[],"), command)
+	}
+}
