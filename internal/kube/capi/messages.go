@@ -39,15 +39,6 @@ func IsDrainBlocked(machine *clusterv1.Machine) bool {
 	return strings.Contains(message, "cannot evict") || strings.Contains(message, "failed to evict")
 }
 
-// HasOutdatedMachines is pool.IsRollingOut for a caller that reads no Machines. The RollingOut condition has a line for
-// each cause, and a kubelet that only reports another version is no rollout.
-func HasOutdatedMachines(pool conditions.Getter) bool {
-	message := conditions.GetMessage(pool, clusterv1.RollingOutCondition)
-	kubelets := strings.Count(message, "\n* Node.status.nodeInfo.kubeletVersion ")
-	onlyKubeletsDiffer := kubelets > 0 && kubelets == strings.Count(message, "\n")
-	return conditions.IsTrue(pool, clusterv1.RollingOutCondition) && !onlyKubeletsDiffer
-}
-
 // IsScaleUpBlocked reports whether the message of a ScalingUp condition names an obstacle to creating Machines.
 // Cluster API uses the first phrase up to 1.14, and the second from 1.15 on.
 func IsScaleUpBlocked(message string) bool {

@@ -110,18 +110,3 @@ func TestScalingUpIsReadInTheWordingOfTheSource(t *testing.T) {
 		g.Expect(readScalingUp(message)).To(Equal(want), `%s has the message %q, which must contain "preflight check failed"`, describeSource(g, preflight), message)
 	}
 }
-
-func TestHasOutdatedMachinesIgnoresAKubeletWithASuffix(t *testing.T) {
-	g := NewWithT(t)
-	const file = "machine/machine_controller_status.go"
-	count := fmt.Sprintf(formatIn(g, "machinedeployment/machinedeployment_status.go", "not up-to-date replicas"), 2)
-	suffix := "\n" + fmt.Sprintf(formatIn(g, file, "* Node.status.nodeInfo.kubeletVersion "), "v1.36.3+k0s", "v1.36.3")
-	inPlace := "\n" + formatIn(g, file, "* In-place update in progress")
-	const upgrade = "\n* Version v1.35.0, v1.36.3 required"
-	for causes, want := range map[string]bool{suffix: false, upgrade + suffix: true, inPlace + suffix: true, upgrade: true, "": true} {
-		md := &clusterv1.MachineDeployment{}
-		md.Status.Conditions = []metav1.Condition{{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue, Message: count + causes}}
-		g.Expect(HasOutdatedMachines(md)).To(Equal(want), causes)
-	}
-	g.Expect(HasOutdatedMachines(&clusterv1.MachineDeployment{})).To(BeFalse())
-}

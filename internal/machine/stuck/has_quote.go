@@ -23,5 +23,5 @@ import "regexp"
 var quoteStart = regexp.MustCompile(`\b[A-Z]\w*Machine(Pool)? [a-z0-9.-]+ reports \S`)
 
 // HasQuote reports whether a message contains the [Explanation.Cause] of an infrastructure object. It reads our own
-// message, because no reason or field holds this fact, and `kubectl 5spot status` reads no Machines.
+// message, because no reason or field holds this fact, and `kubectl 5spot status` usually reads no Machines.
 func HasQuote(message string) bool { return quoteStart.MatchString(message) }

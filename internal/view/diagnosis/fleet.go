@@ -88,6 +88,8 @@ type Hosts struct {
 	// The remaining fields apply only to pools. Schedules holds the enabled ScheduledPools.
 	Schedules                   []*v1alpha1.ScheduledPool
 	HasSurplus, DeletionOverdue bool
+	// RollingOut is the result of [pool.Pool.IsRollingOut]. It may be left false for a pool that lacks no Nodes.
+	RollingOut bool
 	// Excess describes the replicas above the scheduled size, and LastTransition is zero if it is unknown.
 	Excess         string
 	LastTransition time.Time

@@ -29,7 +29,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -130,7 +129,7 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 		if conditions.GetReason(p, pool.ScheduleVerdictCondition) == v1alpha1.NodeMissingReason && p.ReadyReplicas() < p.Replicas() {
 			e.Problems.Insert(Problem{h.Subject, nodeMissing, ""})
 		}
-	case h.LacksNodes && !isPlannedShortage(p):
+	case h.LacksNodes && !isPlannedShortage(p, h.RollingOut):
 		e.Problems.Insert(Problem{h.Subject, nodeMissing, ""}) // The alert has the deadline.
 		if e.Now.Sub(h.LastTransition) > outcome.ProgressDeadline {
 			v.Raise(health.Of(v1alpha1.NodeMissingReason, "The pool has fewer Ready Nodes than its schedule requires"))
@@ -140,9 +139,9 @@ func (e *examiner) checkPool(p pool.Pool, h *Hosts, v *Verdict) {
 
 // isPlannedShortage reports whether the pool's own verdict excuses missing Nodes, as for a cordon, a user's scaling or a
 // rollout that makes progress. It does not excuse a start, because the alert measures that deadline.
-func isPlannedShortage(p pool.Pool) bool {
+func isPlannedShortage(p pool.Pool, isRollingOut bool) bool {
 	published, _ := p.Verdict()
-	isStarting := published.Reason == v1alpha1.PoolScalingUpReason && !capi.HasOutdatedMachines(p)
+	isStarting := published.Reason == v1alpha1.PoolScalingUpReason && !isRollingOut
 	isExcused := published.Health == health.Progressing || published.Health == health.Warning
 	return isExcused && !isStarting
 }

@@ -58,6 +58,18 @@ func (f *office) reconcile(t *testing.T, settlingTime time.Duration) {
 	f.md.Annotations, f.md.Spec.Replicas = d.Annotations(), &d.Replicas
 }
 
+// scaleDownSlowly lets the pool scale down for an hour, with a Machine that is not up to date for the given reason.
+func (f *office) scaleDownSlowly(reason, message string) {
+	m := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: f.md.Namespace, Name: "workers-a"}}
+	m.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.md.Name}
+	m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineUpToDateCondition, Status: metav1.ConditionFalse, Reason: reason, Message: message}}
+	f.Objects = append(f.Objects, m)
+	f.md.Status.Conditions = []metav1.Condition{
+		{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))},
+		{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue, Message: "Rolling out 1 not up-to-date replicas\n" + message},
+	}
+}
+
 // selectMachinePool makes the ScheduledPool also select a MachinePool for which Cluster API reports 3 Ready Nodes.
 func (f *office) selectMachinePool() *clusterv1.MachinePool {
 	mp := &clusterv1.MachinePool{ObjectMeta: metav1.ObjectMeta{Namespace: f.md.Namespace, Name: "spot", Annotations: f.md.Annotations}}
@@ -215,12 +227,17 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.useVariable(t)
 		}, false, `md/workers Problem: HostNotDeleted 0 0`},
 		{"the variable with a blocked drain and a kubelet whose version has a suffix", func(f *office) {
-			f.md.Status.Conditions = []metav1.Condition{
-				{Type: clusterv1.ScalingDownCondition, Status: metav1.ConditionTrue, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))},
-				{Type: clusterv1.RollingOutCondition, Status: metav1.ConditionTrue, Message: "Rolling out 3 not up-to-date replicas\n* Node.status.nodeInfo.kubeletVersion v1.36.3+k0s, v1.36.3 required"},
-			}
+			f.scaleDownSlowly(clusterv1.MachineUpToDateUpdatingReason, "* Node.status.nodeInfo.kubeletVersion v1.36.3+k0s, v1.36.3 required")
 			f.useVariable(t)
 		}, false, `md/workers Problem: HostNotDeleted 3 3`},
+		{"the same in the wording of Cluster API 1.14.5", func(f *office) {
+			f.scaleDownSlowly(clusterv1.MachineUpToDateUpdatingReason, "* Machine.status.version v1.36.3+k0s, v1.36.3 required")
+			f.useVariable(t)
+		}, false, `md/workers Problem: HostNotDeleted 3 3`},
+		{"the variable with a slow drain during a rollout", func(f *office) {
+			f.scaleDownSlowly(clusterv1.MachineNotUpToDateReason, "* Version v1.35.0, v1.36.3 required")
+			f.useVariable(t)
+		}, true, `md/workers OK 3 3`},
 		{"a ScheduledPool without a pool", func(f *office) {
 			f.sp.Spec.MachineDeployment, f.sp.Status.Pools, f.sp.Status.Conditions = "other", nil, f.Ready(isFalse, v1alpha1.PoolNotFoundReason, "")
 		}, false, `dev sp/office Problem: PoolNotFound - -`},

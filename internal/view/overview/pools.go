@@ -115,7 +115,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 
 	staying := cluster != nil && cluster.DeletionTimestamp.IsZero() && p.GetDeletionTimestamp().IsZero()
 	if err == nil && staying && len(d.Target.Sources) > 0 {
-		b.compare(hosts, p, cluster, d)
+		b.compare(ctx, hosts, p, cluster, d)
 		if hosts.LateEdge != "" {
 			hosts.LateSince = b.lastChangeOfPool(ctx, p, cluster, d, matching)
 		}
@@ -143,24 +143,41 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 	b.add(item, labelSets...)
 }
 
-// compare fills in the hosts from Cluster API's status of the pool, because the plugin reads no Machines.
-func (b *builder) compare(h *diagnosis.Hosts, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) {
+// compare fills in the hosts from Cluster API's status of the pool, so that a large fleet needs no list of Machines.
+func (b *builder) compare(ctx context.Context, h *diagnosis.Hosts, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) {
 	h.LateEdge = d.PendingEdge()
 	h.LastTransition = lastActivation(d)
 	h.Excess = d.DescribeExcess()
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
 	h.ReadyReplicas = countedReplicas(p, cluster)
+
+	isScalingDown := conditions.IsTrue(p, clusterv1.ScalingDownCondition)
+	if h.LacksNodes || isScalingDown { // A rollout explains both.
+		h.RollingOut = b.isRollingOut(ctx, p)
+	}
+
 	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
 	switch {
 	case isMachinePool: // It has no ScalingDown condition.
 		h.HasSurplus = ptr.Deref(mp.Status.Replicas, 0) > p.Replicas()
-	case p.Replicas() > 0 && capi.HasOutdatedMachines(p):
-	case conditions.IsTrue(p, clusterv1.ScalingDownCondition):
+	case p.Replicas() > 0 && h.RollingOut:
+	case isScalingDown:
 		drain := shutdown.OwnDrainTimeout(p.MachineSpec())
 		h.HasSurplus = true
 		h.DeletionOverdue = b.Now.Sub(conditions.GetLastTransitionTime(p, clusterv1.ScalingDownCondition).Time) > drain+outcome.ProgressDeadline
 	}
 	h.Behind = d.IsBehind(p.ReadyReplicas(), h.HasSurplus)
+}
+
+// isRollingOut checks a RollingOut condition against the pool's Machines, because that condition is also True if a
+// kubelet only reports another version. If the user may not list Machines, the condition decides.
+func (b *builder) isRollingOut(ctx context.Context, p pool.Pool) bool {
+	if !conditions.IsTrue(p, clusterv1.RollingOutCondition) {
+		return false
+	}
+
+	machines, err := p.Machines(ctx, b.reader)
+	return err != nil || p.IsRollingOut(machines)
 }
 
 // countedReplicas returns status.readyReplicas, which is nil until Cluster API has counted them. In a Cluster without a
