@@ -61,27 +61,65 @@ func readScalingUp(message string) scalingUp {
 	}
 }
 
+// wording holds the messages of one release of Cluster API for facts that have neither a field nor a reason.
+type wording struct {
+	// waitingForNode is the NodeReady condition of a Machine with the provider ID host://1.
+	waitingForNode string
+	// These are lines in the Deleting condition of a Machine.
+	refusedEviction, failedEviction, terminatingPod string
+	// blockedDeployment and blockedSet precede an obstacle in the ScalingUp condition of these kinds.
+	blockedDeployment, blockedSet string
+	// controlPlane is the name of the control plane in a failed preflight check.
+	controlPlane string
+}
+
+func wordings() map[string]wording {
+	old := wording{
+		waitingForNode:    "Waiting for a Node with spec.providerID host://1 to exist",
+		refusedEviction:   "* Pod default/db: cannot evict pod as it would violate the pod's disruption budget.",
+		failedEviction:    "* Pod default/db: failed to evict Pod, the server is unavailable",
+		terminatingPod:    "* Pod default/db: deletionTimestamp set, but still not removed from the Node",
+		blockedDeployment: " is blocked because ",
+		blockedSet:        " is blocked because:\n* ",
+		controlPlane:      "KubeadmControlPlane default/a",
+	}
+
+	reworded := old
+	reworded.blockedDeployment = ":\n* Blocked because "
+	reworded.blockedSet = ":\n* Blocked because "
+	reworded.controlPlane = "KubeadmControlPlane a"
+	return map[string]wording{"1.12.11": old, "1.14.2": old, "1.14.5": old, "1.15.1": reworded}
+}
+
+func TestMachinesAreReadInTheWordingOfEachSupportedVersion(t *testing.T) {
+	g := NewWithT(t)
+	for version, w := range wordings() {
+		g.Expect(HasNoNode(machineWith(clusterv1.MachineNodeReadyCondition, w.waitingForNode))).To(BeTrue(), version)
+		g.Expect(IsDrainBlocked(machineWith(clusterv1.MachineDeletingCondition, w.refusedEviction))).To(BeTrue(), version)
+		g.Expect(IsDrainBlocked(machineWith(clusterv1.MachineDeletingCondition, w.failedEviction))).To(BeTrue(), version)
+		g.Expect(IsDrainBlocked(machineWith(clusterv1.MachineDeletingCondition, w.terminatingPod))).To(BeFalse(), version)
+	}
+}
+
 func TestScalingUpIsReadInTheWordingOfEachSupportedVersion(t *testing.T) {
 	const (
-		progress     = "Scaling up from 0 to 2 replicas"
-		template     = "HostMachineTemplate does not exist"
-		templates    = "KubeadmConfigTemplate and HostMachineTemplate do not exist"
-		upgrading    = `KubeadmControlPlane default/a is upgrading ("ControlPlaneIsStable" preflight check failed)`
-		provisioning = `KubeadmControlPlane default/a is provisioning ("ControlPlaneIsStable" preflight check failed)`
+		progress  = "Scaling up from 0 to 2 replicas"
+		template  = "HostMachineTemplate does not exist"
+		templates = "KubeadmConfigTemplate and HostMachineTemplate do not exist"
 	)
 	g := NewWithT(t)
 	g.Expect(readScalingUp(progress)).To(BeZero())
 	g.Expect(readScalingUp("Scaling up would be blocked because " + template)).To(Equal(scalingUp{lacksTemplate: true, wouldBlock: true}))
 
-	for wording, start := range map[string]string{
-		"a MachineDeployment up to 1.14": progress + " is blocked because ",
-		"a MachineSet up to 1.14":        progress + " is blocked because:\n* ",
-		"1.15":                           progress + ":\n* Blocked because ",
-	} {
-		g.Expect(readScalingUp(start+template)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), wording)
-		g.Expect(readScalingUp(start+templates)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), wording)
-		g.Expect(readScalingUp(start+upgrading)).To(Equal(scalingUp{blocked: true, failedCheck: true}), wording)
-		g.Expect(readScalingUp(start+provisioning)).To(Equal(scalingUp{blocked: true, failedCheck: true, newControlPlane: true}), wording)
+	for version, w := range wordings() {
+		upgrading := w.controlPlane + ` is upgrading ("ControlPlaneIsStable" preflight check failed)`
+		provisioning := w.controlPlane + ` is provisioning ("ControlPlaneIsStable" preflight check failed)`
+		for _, start := range []string{progress + w.blockedDeployment, progress + w.blockedSet} {
+			g.Expect(readScalingUp(start+template)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), version)
+			g.Expect(readScalingUp(start+templates)).To(Equal(scalingUp{blocked: true, lacksTemplate: true}), version)
+			g.Expect(readScalingUp(start+upgrading)).To(Equal(scalingUp{blocked: true, failedCheck: true}), version)
+			g.Expect(readScalingUp(start+provisioning)).To(Equal(scalingUp{blocked: true, failedCheck: true, newControlPlane: true}), version)
+		}
 	}
 }
 
