@@ -111,8 +111,8 @@ var situations = map[string]struct {
 		until: "07:30", saved: 4,
 	},
 	"disabled schedules": {
-		at: "07:00", change: func(o *office) { o.setSchedules(v1alpha1.Schedule{OnDemand: true, Enabled: new(false)}) },
-		until: "09:00", used: 3, // The pool wakes, and saves nothing.
+		at: "19:00", change: func(o *office) { o.setSchedules(v1alpha1.Schedule{OnDemand: true, Enabled: new(false)}) },
+		until: "21:00", used: 3, // The pool wakes, and saves nothing.
 	},
 	"reclaimed host": {
 		at: "07:00", change: func(o *office) {

@@ -108,7 +108,7 @@ const (
 	// RolloutInterruptedEvent: the pool was scaled to zero during a rollout, so all Machines of the next window
 	// will use the new template.
 	RolloutInterruptedEvent = "RolloutInterrupted"
-	// LeftEmptyEvent: the pool lost its last schedule while it had no replicas and no coming window, so nothing will scale it up.
+	// LeftEmptyEvent: the pool lost its last schedule while it had no replicas and none to return to, so nothing will scale it up.
 	LeftEmptyEvent = "LeftEmpty"
 	// AboveMaximumEvent: the pool got its own autoscaler bounds back, and keeps replicas above their maximum.
 	AboveMaximumEvent = "AboveMaximum"

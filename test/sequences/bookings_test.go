@@ -225,7 +225,7 @@ func TestBookedPeakRestoresTheOwnSizeWhenItsWindowCloses(t *testing.T) {
 	expectSizes(t, s, "12:00:00 4 in 3-4", "13:00:00 0 in 3-4", "18:00:00 4 in 3-4")
 }
 
-func TestEndOfABookedPeakRemovesTheReplicasThatADeletedScheduleLeft(t *testing.T) {
+func TestEndOfABookedPeakKeepsTheReplicasThatADeletedScheduleLeft(t *testing.T) {
 	s := newSequence(0, Size{})
 	s.apply(write{0, peak(hours{2, 5}, 1)})
 	s.waitUntil("13:00:00")
@@ -234,5 +234,5 @@ func TestEndOfABookedPeakRemovesTheReplicasThatADeletedScheduleLeft(t *testing.T
 	s.waitUntil("14:00:00")
 	s.apply(write{1, gone})
 	s.waitUntil("17:00:00")
-	expectSizes(t, s, "13:00:00 1", "13:00:00 2", "16:00:00 0")
+	expectSizes(t, s, "13:00:00 1", "13:00:00 2")
 }

@@ -169,10 +169,48 @@ func TestDeletingTheLastScheduleRestoresTheBoundsAndKeepsTheReplicas(t *testing.
 	NewWithT(t).Expect(expectSizes(t, s, "12:00:00 3 in 3-6", "13:01:00 3 in 1-2")).To(ConsistOf(pool.AboveMaximumEvent))
 }
 
-func TestDeletingTheLastScheduleAtNightGivesThePoolTheSizeOfItsNextWindow(t *testing.T) {
-	s := settled(1, Size{}, sized(inTheEvening, exactly(3)))
-	s.apply(write{0, gone})
-	NewWithT(t).Expect(expectSizes(t, s, "12:01:00 0", "13:01:00 3")).To(BeEmpty())
+func TestPoolThatLosesItsSchedulesReturnsToItsSizeFromBeforeTheyLoweredIt(t *testing.T) {
+	office := sized(byDay, exactly(3))
+	for name, row := range map[string]struct {
+		replicas  int32
+		bounds    Size
+		schedules []spec
+		// lateEdit is applied to the first schedule at 21:30, unless it is empty. All schedules are deleted at 22:30.
+		lateEdit spec
+		want     string
+	}{
+		"one schedule":                      {schedules: []spec{office}, want: "3"},
+		"a peak that has not begun":         {schedules: []spec{office, peak(hours{9, 10}, 6)}, want: "3"},
+		"a peak within the window":          {schedules: []spec{office, peak(hours{14, 15}, 6)}, want: "3"},
+		"a peak that outlasts the window":   {schedules: []spec{peak(hours{8, 20}, 6), office}, want: "3"},
+		"a peak at night":                   {schedules: []spec{office, peak(hours{20, 21}, 6)}, want: "3"},
+		"a smaller window that opens first": {schedules: []spec{office, sized(hours{6, 7}, exactly(1))}, want: "3"},
+		"a smaller window at night":         {schedules: []spec{office, sized(hours{20, 21}, exactly(1))}, want: "3"},
+		"a smaller window that lasts":       {schedules: []spec{office, sized(hours{8, 23}, exactly(1))}, want: "3"},
+		"a window that lowers the pool":     {schedules: []spec{{hours: hours{20, 23}, inside: exactly(0), outside: exactly(3)}}, want: "3"},
+		"a superseded hibernation":          {schedules: []spec{office, hibernation}, want: "3"},
+		"a schedule that never opened":      {replicas: 2, schedules: []spec{sized(hours{6, 7}, exactly(6))}, want: "2"},
+		"a larger size that never applied":  {schedules: []spec{office}, lateEdit: sized(byDay, exactly(6)), want: "3"},
+		"more replicas before the schedule": {replicas: 5, schedules: []spec{office}, want: "3"},
+		"a lower maximum of the pool":       {replicas: 1, bounds: between(1, 2), schedules: []spec{office}, want: "2 in 1-2"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(row.replicas, row.bounds, row.schedules...)
+			s.waitUntil("21:30:00")
+			if row.lateEdit.exists() {
+				s.apply(write{0, row.lateEdit})
+			}
+
+			s.waitUntil("22:30:00")
+			for slot := range row.schedules {
+				s.apply(write{slot, gone})
+			}
+			s.wait(time.Hour)
+
+			trace := verify(t, t, s)
+			NewWithT(t).Expect(trace.last().size()).To(Equal(row.want), trace.String())
+		})
+	}
 }
 
 func TestStopRemovesMachinesThatWereAddedAtNightButARestoreDoesNot(t *testing.T) {
@@ -243,7 +281,7 @@ func TestOverrideDoesNotApplyTheUnsettledEditOfAnotherStoppedSchedule(t *testing
 }
 
 func TestOwnReplicasReturnWithinTheUnchangedBoundsOfARaisingSchedule(t *testing.T) {
-	s := settled(3, between(0, 4), spec{hours: byDay, inside: between(2, 5)}, sized(byDay, exactly(1)))
+	s := settled(3, between(0, 4), spec{hours: byDay, inside: between(2, 5)}, sized(hours{11, 12}, exactly(1)))
 	s.waitUntil("09:00:00")
 	s.apply(write{1, gone})
 	expectSizes(t, s, "12:00:00 3 in 2-5", "18:00:00 0 in 0-0", "08:00:00 2 in 2-5", "09:01:00 3 in 2-5")
@@ -397,12 +435,10 @@ func TestPoolWhoseOwnSizeIsZeroIsAtItsSize(t *testing.T) {
 	g.Expect(verify(t, t, s)[1:]).To(HaveEach(HaveField("Ready", ContainElement("True/AtDesiredSize"))))
 }
 
-func TestPoolReportsAMissingSavedSizeUntilAUserScalesIt(t *testing.T) {
+func TestPoolWakesIfItsScheduleLosesItsInsideSizeAtNight(t *testing.T) {
 	s := settled(3, Size{}, sized(byDay, exactly(3)))
 	s.waitUntil("20:00:00")
 	s.apply(write{0, hibernation})
 	s.waitUntil("09:00:00")
-	s.scale(3)
-	trace := verify(t, t, s)
-	NewWithT(t).Expect([]string{trace[len(trace)-2].risk, trace[len(trace)-1].risk}).To(Equal([]string{pool.NoSizeToRestoreReason, ""}))
+	NewWithT(t).Expect(expectSizes(t, s, "18:00:00 0", "08:00:00 3")).To(BeEmpty())
 }

@@ -134,8 +134,9 @@ func pausedNodesKeepWorking(h *history) string {
 
 func noOutdatedSize(h *history) string {
 	allowed := max(h.ownMax, h.wish.size.Min, h.ownBounds.Min)
-	if !h.wish.scheduled {
-		allowed = max(allowed, h.wakesTo)
+	if !h.wish.scheduled { // The pool keeps the replicas of a running peak, but does not return to them.
+		withoutPeaks := max(h.mostWithoutPeaks, h.startingReplicas(), h.now.scale.Min, h.now.manifest.Min, h.ownBounds.Min)
+		allowed = min(allowed, withoutPeaks)
 	}
 	if h.now.controlPlane { // A control plane that was scaled down returns to its inside size.
 		for _, one := range h.now.schedules {

@@ -58,8 +58,9 @@ type history struct {
 	ownMin, ownMax int32
 	ownBounds      Size
 	raised         bool
-	// wakesTo is the most replicas that the pool may get when it loses its schedules with both sizes.
-	wakesTo int32
+	// mostWithoutPeaks is the most replicas that the pool has had for another reason than a peak. largestPeak is the
+	// largest maximum of the peaks that have begun.
+	mostWithoutPeaks, largestPeak int32
 
 	removals
 
@@ -120,7 +121,6 @@ func (h *history) check(checks []check) error {
 // the size, it records the current size as the pool's own size.
 func (h *history) rest() {
 	h.hasCause = false
-	h.wakesTo = h.now.largestExplicitSize()
 	h.longestGrace = h.now.longest().grace
 	if h.wish.own && !h.wish.raised {
 		if h.ownMin, h.ownMax, h.raised = h.now.Replicas, h.now.Replicas, false; !h.mayHoldMaximum() {
@@ -138,8 +138,8 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.intended, h.overridden = nil, [slots]bool{}
 	}
 	settled := h.isSettled()
-	if settled && previous.scheduled && !previous.usesOwn && !h.before.hasTakeOver() {
-		h.ownMin = 0 // Schedules with both sizes have replaced the pool's own size.
+	if settled && previous.runs && !previous.hibernates && !h.before.hasTakeOver() {
+		h.replaceOwnSize(previous, wasAtRest)
 	}
 	edited := next.enabled() != h.before.enabled()
 	if edited {
@@ -168,7 +168,6 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 		h.disturbed, h.predicted = next.Now, next.predicted
 	}
 	h.raised = h.raised || h.wish.raised
-	h.wakesTo = max(h.wakesTo, h.before.largestExplicitSize())
 	involvesBooking := h.now.isRaisedByBooking() || h.before.isRaisedByBooking()
 	isStart := overridden && h.wish.allowsAsMuchAs(previous)
 	switch {
@@ -188,6 +187,19 @@ func (h *history) advance(next Moment, wasAtRest bool) {
 	h.trackNotices()
 }
 
+// replaceOwnSize notes that the pool has run in a window of a schedule with both sizes. It must return to that size.
+func (h *history) replaceOwnSize(w wish, wasAtRest bool) {
+	ran := min(w.withoutPeaks.Min, h.before.Replicas)
+	if h.ownBounds.Set {
+		ran = min(ran, h.ownBounds.Max)
+	}
+
+	h.ownMin = min(h.ownMin, ran)
+	if wasAtRest {
+		h.ownMin = ran
+	}
+}
+
 func (h *history) isSettled() bool { return h.now.Now.Sub(h.edited) >= SettlingTime }
 
 func (h *history) noteResult() {
@@ -197,6 +209,11 @@ func (h *history) noteResult() {
 	}
 	h.warned = h.warned || slices.Contains(h.now.Warnings, v1alpha1.NodeMissingReason)
 	h.ownMax = max(h.ownMax, h.now.Replicas, h.now.Bounds.Min)
+	h.largestPeak = max(h.largestPeak, h.wish.raisedTo)
+	h.mostWithoutPeaks = max(h.mostWithoutPeaks, h.wish.withoutPeaks.Min, h.now.scale.Min, h.now.manifest.Min)
+	if !h.raised || h.now.Replicas > h.largestPeak {
+		h.mostWithoutPeaks = max(h.mostWithoutPeaks, h.now.Replicas)
+	}
 	if h.now.Replicas < h.startingReplicas() {
 		for _, m := range h.removed() {
 			h.drains[m.uid] = h.newDrain()

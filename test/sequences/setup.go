@@ -167,17 +167,6 @@ func (s Setup) longest() (longest spec) {
 	return longest
 }
 
-// largestExplicitSize returns the most replicas that any transition gives the pool, or 0 if no schedule has both sizes.
-func (s Setup) largestExplicitSize() (replicas int32) {
-	if !s.wish().explicit {
-		return 0
-	}
-	for _, one := range s.enabled() {
-		replicas = max(replicas, one.inside.Min, one.outside.Min)
-	}
-	return replicas
-}
-
 func (s Setup) isOverridden(slot int) bool { return s.Now.Before(s.overrides[slot].until) }
 
 func (s Setup) isPaused() bool { return s.clusterPaused || slices.Contains(s.paused[:], true) }
@@ -220,8 +209,12 @@ type wish struct {
 	// raisedTo is the largest maximum of the active peaks.
 	ceiling  Size
 	raisedTo int32
-	// usesOwn is true if a schedule omits inside or outside. raised is true if a peak is active.
-	usesOwn, raised bool
+	// withoutPeaks is the size that the schedules with both sizes specify. runs is true if one of them specifies its
+	// inside size, or an outside size that is as large.
+	withoutPeaks Size
+	runs         bool
+	// hibernates is true if a schedule omits inside. raised is true if a peak is active.
+	hibernates, raised bool
 	// explicit is true if a schedule has both sizes.
 	explicit bool
 	active   [slots]bool
@@ -248,7 +241,8 @@ func (s Setup) wish() wish {
 		} else if one.hours == (hours{}) {
 			w.frozen = true
 		}
-		w.scheduled, w.active[i], w.usesOwn = true, on, w.usesOwn || !one.inside.Set || !one.outside.Set
+		w.scheduled, w.active[i], w.hibernates = true, on, w.hibernates || !one.inside.Set
+		w.runs = w.runs || one.inside.Set && one.outside.Set && (on || one.outside.Max >= one.inside.Max)
 		switch {
 		case !one.inside.Set:
 			asleep, awake = asleep.orLarger(one.outside), awake || on
@@ -261,6 +255,7 @@ func (s Setup) wish() wish {
 		}
 	}
 	w.raisedTo = w.size.Max
+	w.withoutPeaks = explicit
 	switch {
 	case explicit.Set:
 		w.size, w.explicit = w.size.orLarger(explicit), true

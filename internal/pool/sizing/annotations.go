@@ -28,7 +28,7 @@ const (
 	// RecordAnnotation holds the last scheduled size that was applied and the time of its transition, such as
 	// "2-20 since 2026-12-17T08:00:00Z".
 	RecordAnnotation = "5spot.finos.org/scheduled-replicas"
-	// SavedReplicasAnnotation holds the replicas to which a hibernated or raised pool returns.
+	// SavedReplicasAnnotation holds the replicas to which a lowered or raised pool returns.
 	SavedReplicasAnnotation = "5spot.finos.org/saved-replicas"
 	// SavedBoundsAnnotation holds the autoscaler bounds from before a schedule changed them, such as
 	// {"min":"1","max":"4"}. It is {} if there were none.

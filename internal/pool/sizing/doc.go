@@ -25,7 +25,7 @@ limitations under the License.
 //   - The own size is the size that the pool would have without schedules. It is saved while a schedule needs it back.
 //     It is lost if an update removes the pool's annotations during that time.
 //   - A schedule without an inside size hibernates the pool, which wakes with its own size. A schedule without an
-//     outside size is a peak, and only raises the pool.
+//     outside size is a peak, and only raises the pool. A schedule with both sizes replaces the own size.
 //   - A Booking is an additional window. The regular schedule is the schedule without its Bookings.
 //   - A user starts or stops a schedule with a ScheduleOverride, and resumes it by deleting the override.
 //   - The [Target] combines the valid and enabled schedules. The [Goal] adds the own size, which gives the wanted size.

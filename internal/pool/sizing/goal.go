@@ -112,26 +112,5 @@ func (g Goal) raise(s State, size Size, replicas int32) State {
 
 // unscheduled returns the pool to its own size, without shrinking it, and drops the stored state.
 func (g Goal) unscheduled(s State) State {
-	return State{Replicas: max(s.Replicas, g.Own.Replicas, g.nextReplicas(s)), Bounds: g.Own.Bounds}
-}
-
-// nextReplicas stands in for the own size of a pool whose schedules with both sizes have replaced it, so that the pool
-// does not keep its night size for good. It returns the replicas of their next transition, up to the pool's own
-// maximum. For other pools, it returns zero.
-func (g Goal) nextReplicas(s State) int32 {
-	if s.seen.Precedence != bothSizes || s.Saved.hasReplicas() {
-		return 0
-	}
-
-	bounds, hasBounds := g.Own.Bounds.Size()
-	if hasBounds {
-		return min(s.seen.Next.Min, bounds.Max)
-	}
-	return s.seen.Next.Min
-}
-
-// WithoutNextReplicas returns a state in which the pool does not grow to its next size when it loses its schedules.
-func (s State) WithoutNextReplicas() State {
-	s.seen.Next.Min = 0
-	return s
+	return State{Replicas: max(s.Replicas, g.Own.Replicas), Bounds: g.Own.Bounds}
 }

@@ -27,14 +27,10 @@ import (
 
 // ownSize returns the replicas and bounds to which the pool returns. It ignores invalid saved values.
 func (s State) ownSize() State {
-	own := State{Replicas: s.Replicas, Bounds: s.ownBounds()}
-	saved := s.Saved.Replicas
-	switch {
-	case !s.Saved.hasReplicas(): // The current replicas are the pool's own.
-	case s.seen.RaisedTo > *saved: // A schedule has raised the current replicas.
-		own.Replicas = *saved
-	default:
-		own.Replicas = max(s.Replicas, *saved)
+	saved := s.savedReplicas()
+	own := State{Replicas: max(s.Replicas, saved), Bounds: s.ownBounds()}
+	if s.Saved.hasReplicas() && s.seen.RaisedTo > saved { // A schedule has raised the current replicas.
+		own.Replicas = saved
 	}
 
 	if s.Saved.Bounds != nil { // The autoscaler does not scale a pool up to its minimum.
@@ -91,13 +87,15 @@ func (s State) InvalidSavedSize() string {
 }
 
 // saveOwnSize saves the replicas before a schedule changes them. It also does so if no schedule needs them,
-// because one may be applied a moment later. [situation.settle] drops them again.
+// because one may be applied a moment later. [situation.settledSavedReplicas] drops them again.
 func (g Goal) saveOwnSize(s State) State {
 	emptiedBySchedule := s.Applied.Mode == Sized && s.Replicas == 0 && !g.Target.Hibernates
 	switch {
 	case s.Saved.Replicas == invalidReplicas: // The invalid value stays for the user to correct.
 	case g.Target.Own || s.Applied.Mode == Pinned:
 		s.Saved.Replicas = new(g.Own.Replicas)
+	case s.Applied.Mode == Sized && g.Target.replacesOwnSize(s):
+		s.Saved.Replicas = new(s.replicasToSave())
 	case s.Saved.Replicas == nil && !emptiedBySchedule:
 		s.Saved.Replicas = new(s.Replicas)
 	}

@@ -314,11 +314,7 @@ func (c situation) settle(s State) State {
 		s.seen.Manual = manualSize{}
 	}
 
-	// Schedules with both sizes and no takeOver never restore the saved replicas, which stay only until a new size or a window.
-	replacesOwnSize := c.due || c.Target.Active
-	if replacesOwnSize && !slices.ContainsFunc(c.in.Sources, Source.needsSavedSize) {
-		s.Saved.Replicas = nil // It would become outdated.
-	}
+	s.Saved.Replicas = c.settledSavedReplicas(s)
 	return c.withOwnBoundsIfVariableOnly(s)
 }
 

@@ -72,8 +72,8 @@ func (d Decision) TakesOver() bool {
 	return slices.ContainsFunc(d.in.Sources, func(s Source) bool { return s.TakeOver && !s.IsDisabled() })
 }
 
-// needsSavedSize reports whether the pool may return to its own size while it has this schedule.
-func (s Source) needsSavedSize() bool { return s.usesOwnSize() || s.TakeOver }
+// needsSavedSize reports whether the pool keeps its own size for this schedule, even beside one with both sizes.
+func (s Source) needsSavedSize() bool { return s.Inside == nil || s.TakeOver }
 
 // HandedBack returns the state in which a pool that is no longer taken over is left to its tool. The pool gets its own
 // size, because a tool such as Helm may not write it again for months. It never shrinks.

@@ -187,9 +187,18 @@ func TestDecideDependsOnTheOwnersOfReplicas(t *testing.T) {
 	}
 }
 
-func TestDecideLeavesAPoolEmptyIfItsRemovedScheduleHadNoNextWindow(t *testing.T) {
+func TestDecideWakesAPoolEvenIfItsRemovedScheduleHadNoNextWindow(t *testing.T) {
 	g, f := NewWithT(t), NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(0)))
 	f.Sources[0].State.Until = time.Time{}
+	g.Expect(f.Settle()).To(Equal("0"))
+	f.Sources = nil
+	g.Expect(f.Settle()).To(Equal("3"))
+}
+
+func TestDecideLeavesAPoolEmptyIfAUserSetsItsSavedSizeToZero(t *testing.T) {
+	g, f := NewWithT(t), NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(0)))
+	g.Expect(f.Settle()).To(Equal("0"))
+	f.MD.Annotations[sizing.SavedReplicasAnnotation] = "0"
 	g.Expect(f.Settle()).To(Equal("0"))
 	f.Sources = nil
 	g.Expect(f.Settle()).To(Equal("0"))
@@ -201,11 +210,11 @@ func TestDecideWritesAndRestoresBounds(t *testing.T) {
 		outside          sizing.Size
 		scaled, released string
 	}{
-		"replicas":                       {NewFixture(3), sizing.Exactly(1), "1", "9"},
-		"replicas of an autoscaled pool": {NewFixture(3).WithBounds("2", "9"), sizing.Exactly(0), "0 in 0-0", "9 in 2-9"},
-		"bounds that fit":                {NewFixture(3), Bounds(0, 4), "3 in 0-4", "9"},
-		"a lower maximum":                {NewFixture(4).WithBounds("1", "5"), Bounds(0, 2), "2 in 0-2", "5 in 1-5"},
-		"a higher minimum":               {NewFixture(0), Bounds(3, 4), "3 in 3-4", "9"},
+		"replicas":                       {NewFixture(3), sizing.Exactly(1), "1", "3"},
+		"replicas of an autoscaled pool": {NewFixture(3).WithBounds("2", "9"), sizing.Exactly(0), "0 in 0-0", "3 in 2-9"},
+		"bounds that fit":                {NewFixture(3), Bounds(0, 4), "3 in 0-4", "3"},
+		"a lower maximum":                {NewFixture(4).WithBounds("1", "5"), Bounds(0, 2), "2 in 0-2", "4 in 1-5"},
+		"a higher minimum":               {NewFixture(0), Bounds(3, 4), "3 in 3-4", "3"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), row.f

@@ -199,19 +199,18 @@ func resize(p pool.Pool, size finalSize) {
 	annotations.AddAnnotations(p, sizing.State{Bounds: size.Bounds}.Annotations())
 }
 
-// resizeAndRecord makes the final size the pool's own. The saved size and the next size are dropped, because the manager
-// would apply them when the last schedule is deleted. The next size can be that of a peak.
+// resizeAndRecord makes the final size the pool's own. It replaces the saved size, because the manager would apply that
+// when the last schedule is deleted.
 func (planned poolPlan) resizeAndRecord() {
 	p := planned.pool
-	seen, found := p.State().WithoutNextReplicas().Annotations()[sizing.SchedulesAnnotation]
-	if found {
-		annotations.AddAnnotations(p, map[string]string{sizing.SchedulesAnnotation: seen})
-	}
-
 	resize(p, planned.final)
 	annotations.AddAnnotations(p, map[string]string{finalSizeAnnotation: codec.Encode(planned.final)})
 	delete(p.GetAnnotations(), sizing.SavedReplicasAnnotation)
 	delete(p.GetAnnotations(), sizing.SavedBoundsAnnotation)
+
+	if p.State().Applied.Mode == sizing.Sized { // The manager would substitute a size for a missing one.
+		annotations.AddAnnotations(p, map[string]string{sizing.SavedReplicasAnnotation: fmt.Sprint(planned.final.Replicas)})
+	}
 }
 
 // fieldManagerFor returns the field manager for a write of a pool. The policy for takeOver lets only its own change a held

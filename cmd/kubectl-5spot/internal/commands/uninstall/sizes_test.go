@@ -64,7 +64,11 @@ func TestUninstallGivesEachPoolTheSizeOfItsPlan(t *testing.T) {
 		"a pool that a user has scaled up":      {fields: bothSizes, then: editPool(`{spec: {replicas: 6}}`), size: "6", note: "scale it down to 3"},
 		"a pool that another user has paused": {fields: bothSizes, then: editPool(`{metadata: {annotations: {cluster.x-k8s.io/paused: ""}}}`),
 			size: "3", note: "It stays paused"},
-		"a disabled schedule": {fields: bothSizes, size: "0", note: "scale it up if it needs any",
+		"a deleted schedule and a saved size of 0": {fields: bothSizes, size: "0", note: "scale it up if it needs any", then: func(w *world) {
+			w.Expect(w.management.Delete(w.ctx, closed("a", "", ""))).To(Succeed())
+			editPool(`{metadata: {annotations: {5spot.finos.org/saved-replicas: "0"}}}`)(w)
+		}},
+		"a disabled schedule": {fields: bothSizes, size: "2",
 			then: editSchedule(func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule.Enabled = new(false) })},
 		"a schedule that was deleted without a manager": {fields: hibernation, size: "2", then: func(w *world) {
 			w.Expect(w.management.Delete(w.ctx, closed("a", "", ""))).To(Succeed())
