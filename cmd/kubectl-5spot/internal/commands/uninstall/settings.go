@@ -143,7 +143,7 @@ func (f *fleet) machineOwning(o client.Object) *clusterv1.Machine {
 	}
 
 	for _, owner := range o.GetOwnerReferences() {
-		if owner.Kind == "Machine" {
+		if owner.Kind == "Machine" || owner.Kind == "ScheduledMachine" { // Cluster API adds the Machine as an owner only later.
 			return f.machines[client.ObjectKey{Namespace: o.GetNamespace(), Name: owner.Name}]
 		}
 	}
