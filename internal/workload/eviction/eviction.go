@@ -103,7 +103,7 @@ func (e *Evictor) Evict(ctx context.Context, clusters workload.Clusters, r Reque
 	go func() {
 		defer close(answers)
 		defer e.busy.Delete(r.Node.UID)
-		r.evictAll(ctx, sender, harmless, answers)
+		r.evictAll(context.WithoutCancel(ctx), sender, harmless, answers) // ctx ends with the reconcile.
 	}()
 	result.collect(answers)
 	return result, nil

@@ -48,9 +48,8 @@ func evictorFor(t *testing.T) (evict func(...corev1.Pod) (eviction.Result, error
 				return apierrors.NewNotFound(corev1.Resource("pods"), o.GetName())
 			case "slow":
 				<-ctx.Done()
-				return ctx.Err()
 			}
-			return nil
+			return ctx.Err()
 		},
 	}).Build()
 	cluster := client.ObjectKey{Name: "workload"}
@@ -60,7 +59,9 @@ func evictorFor(t *testing.T) (evict func(...corev1.Pod) (eviction.Result, error
 	evicted = make(chan string, 10)
 	node := nodeWith(corev1.Taint{Key: "team", Effect: corev1.TaintEffectNoSchedule})
 	return func(pods ...corev1.Pod) (eviction.Result, error) {
-		return evictor.Evict(t.Context(), clusters, eviction.Request{Cluster: cluster, Node: node, Pods: pods, Now: now, OnEviction: func(pod string) { evicted <- pod }})
+		ctx, endReconcile := context.WithCancel(t.Context())
+		defer endReconcile()
+		return evictor.Evict(ctx, clusters, eviction.Request{Cluster: cluster, Node: node, Pods: pods, Now: now, OnEviction: func(pod string) { evicted <- pod }})
 	}, evicted
 }
 
