@@ -395,6 +395,7 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	s := loadPool(t, "v0.1.16/draining", machine)
 	g.Expect(pool.Of(s.pool).State().ManagerDrains()).To(BeTrue())
 	stored := maps.Clone(s.pool.Annotations)
+	stored[sizing.SavedReplicasAnnotation] = "1" // The release has saved no size for a schedule with both sizes.
 
 	started := scaledown.CurrentDrain(machine).Started
 	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
