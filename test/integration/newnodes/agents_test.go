@@ -64,6 +64,14 @@ func installAether() agents {
 	DeferCleanup(func() {
 		Eventually(expectations.Gone(ctx, env.Client, addon)).Should(BeTrue())
 		expectations.Delete(ctx, workload.Client, ds)
+
+		// The guard's Pods would otherwise wait for the Nodes of later specs.
+		expectations.Delete(ctx, workload.Client, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: agent.GuardName}})
+		Eventually(func(g Gomega) []corev1.Pod {
+			list := &corev1.PodList{}
+			g.Expect(workload.Client.List(ctx, list, client.MatchingLabels{agent.NameLabel: agent.GuardName}, client.MatchingFields{"spec.nodeName": ""})).To(Succeed())
+			return list.Items
+		}).Should(BeEmpty())
 	})
 	expectations.Create(ctx, env.Client, addon)
 

@@ -159,16 +159,16 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 	})
 
 	It("are found on a held Node too, and are a Warning of its pool", func() {
-		createDeployment("eager", 1, tolerating(corev1.TaintNodeNotReady))
-		createDeployment("scratch", 1, tolerating(corev1.TaintNodeNotReady), withEmptyDir)
 		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, "eager", class, 0))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, "eager", reservedPool, func(sp *v1alpha1.ScheduledPool) {
-			sp.Spec.Schedule = v1alpha1.Schedule{OnDemand: true}
+			sp.Spec.Inside.Replicas = new(int32(1))
 		}))
-		Eventually(expectations.Get(ctx, env.Client, md)).Should(HaveField("Annotations", HaveKey(v1alpha1.InitialTaintsAnnotation)))
+		Eventually(nodes).Should(ConsistOf(HaveField("Annotations", HaveKey(v1alpha1.AppliedTaintsAnnotation))))
+		createDeployment("eager", 1, tolerating(corev1.TaintNodeNotReady))
+		createDeployment("scratch", 1, tolerating(corev1.TaintNodeNotReady), withEmptyDir)
 
 		restart(func() {
-			expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(1)) })
+			expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(2)) })
 			for _, app := range []string{"eager", "scratch"} {
 				Eventually(pods(app)).ShouldNot(allOn(""))
 			}
