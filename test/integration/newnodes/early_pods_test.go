@@ -159,7 +159,7 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 	})
 
 	It("are found on a held Node too, and are a Warning of its pool", func() {
-		md := expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, "eager", class, 0))
+		expectations.Create(ctx, env.Client, environment.MachineDeployment(cluster, "eager", class, 0))
 		sp := expectations.Create(ctx, env.Client, environment.ScheduledPool(cluster, "eager", reservedPool, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Inside.Replicas = new(int32(1))
 		}))
@@ -168,7 +168,8 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 		createDeployment("scratch", 1, tolerating(corev1.TaintNodeNotReady), withEmptyDir)
 
 		restart(func() {
-			expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(2)) })
+			By("replacing the pool's Machine")
+			expectations.Delete(ctx, env.Client, &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: nodes(Default)[0].Name}})
 			for _, app := range []string{"eager", "scratch"} {
 				Eventually(pods(app)).ShouldNot(allOn(""))
 			}
