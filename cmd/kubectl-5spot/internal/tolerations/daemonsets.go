@@ -41,6 +41,8 @@ type DaemonSet struct {
 	// Tolerations holds the missing tolerations. It includes those for the lasting taints that Cluster API copies from the
 	// Machine, because the others would not suffice.
 	Tolerations []corev1.Toleration `json:"tolerations"`
+	// MustComeFirst is true if the DaemonSet tolerates a taint only for a time. Only the first matching toleration counts.
+	MustComeFirst bool `json:"mustComeFirst,omitempty"`
 	// UnknownLabels holds the keys of the labels that decide whether the DaemonSet selects a Node that does not exist yet.
 	UnknownLabels []string `json:"unknownLabels,omitempty"`
 }
@@ -56,15 +58,20 @@ func (t Target) findDaemonSets(all []appsv1.DaemonSet) (found []DaemonSet) {
 			ds, unknownLabels = withoutUnknownLabels(ds, node)
 		}
 
+		isKeptOff := func(taint corev1.Taint) bool { return !gate.WouldRunWithTaints(ds, node, []corev1.Taint{taint}) }
+		isAffected := func(taint corev1.Taint) bool {
+			return isKeptOff(taint) || secondsUntilDeletion(ds.Spec.Template.Spec.Tolerations, taint) != nil
+		}
 		selectsNode := gate.WouldRunWithTaints(ds, node, nil)
-		if !selectsNode || gate.WouldRunWithTaints(ds, node, declared) {
+		if !selectsNode || !slices.ContainsFunc(declared, isAffected) {
 			continue
 		}
 
 		blocked := DaemonSet{Namespace: ds.Namespace, Name: ds.Name, UnknownLabels: unknownLabels}
 		for _, taint := range blocking(declaredAndCopied) {
-			if !gate.WouldRunWithTaints(ds, node, []corev1.Taint{taint}) {
+			if isAffected(taint) {
 				blocked.Tolerations = append(blocked.Tolerations, corev1.Toleration{Key: taint.Key, Operator: corev1.TolerationOpExists, Effect: taint.Effect})
+				blocked.MustComeFirst = blocked.MustComeFirst || !isKeptOff(taint)
 			}
 		}
 		found = append(found, blocked)

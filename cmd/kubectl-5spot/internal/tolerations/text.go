@@ -65,8 +65,13 @@ func (ds DaemonSet) describe(indent string) string {
 		selects = "may select the Node, depending on " + strings.Join(ds.UnknownLabels, " and ")
 	}
 
+	where := "its tolerations"
+	if ds.MustComeFirst {
+		where = "the start of its tolerations, because one of them expires"
+	}
+
 	var text strings.Builder
-	fmt.Fprintf(&text, "DaemonSet %s/%s %s. If it should run there, add to its tolerations:", ds.Namespace, ds.Name, selects)
+	fmt.Fprintf(&text, "DaemonSet %s/%s %s. If it should run there, add to %s:", ds.Namespace, ds.Name, selects, where)
 	for _, t := range ds.Tolerations {
 		key, _ := yaml.Marshal(t.Key) // It quotes a key such as "on", and cannot fail for a string.
 		fmt.Fprintf(&text, "\n%s- {key: %s, operator: %s, effect: %s}", indent, strings.TrimSpace(string(key)), t.Operator, t.Effect)

@@ -87,6 +87,15 @@ func TestCheckReturnsTheTolerationsThatADaemonSetLacks(t *testing.T) {
 	}
 }
 
+func TestCheckNamesADaemonSetWhoseTolerationExpires(t *testing.T) {
+	g := NewWithT(t)
+	const own = `{operator: Exists, effect: NoSchedule}, {operator: Exists, effect: NoExecute, tolerationSeconds: 20}`
+	const advice = `{key: team, operator: Exists, effect: NoExecute}`
+	g.Expect(Check(newHost(t), daemonSet(t, "tolerations: ["+own+"]"), nil).Lines("")).To(ContainElement(
+		HaveSuffix("add to the start of its tolerations, because one of them expires:\n- " + advice)))
+	g.Expect(Check(newHost(t), daemonSet(t, "tolerations: ["+advice+", "+own+"]"), nil).DaemonSets).To(BeEmpty())
+}
+
 func TestCheckNamesOnlyTheDaemonSetsThatCanSelectTheNode(t *testing.T) {
 	requires := func(terms string) string {
 		return "affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [" + terms + "]}}}"
