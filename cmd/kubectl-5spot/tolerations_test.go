@@ -134,6 +134,8 @@ func TestExplainAndPreviewSayInOneLineThatTheyCannotReadTheWorkloadCluster(t *te
 		NewWithT(t).Expect(plugin.Execute(t, strings.Fields(line)...)).To(And(
 			MatchRegexp(`\n *The tolerations in Cluster lab are unknown: .*forbidden.*\n`), Not(ContainSubstring("Workloads that"))), line)
 	}
+	timesSaid := func(out string) int { return strings.Count(out, "The tolerations in Cluster") }
+	NewWithT(t).Expect(plugin.Execute(t, "explain", "lab")).To(WithTransform(timesSaid, Equal(1)))
 }
 
 func TestCheckOfAClusterSendsTwoListsAndReadsOneNodeOfEachPoolConcurrently(t *testing.T) {

@@ -138,6 +138,9 @@ type explanation struct {
 type explanationSection struct {
 	Summary string   `json:"summary"`
 	Reasons []string `json:"reasons,omitempty"`
+
+	// isOfCluster is true if the section is about the workloads of a Cluster, which many objects can share.
+	isOfCluster bool
 }
 
 func newExplanation(ref selection.Ref, answers []situation.Answer) explanation {
@@ -152,8 +155,13 @@ func newExplanation(ref selection.Ref, answers []situation.Answer) explanation {
 func printExplanations(w io.Writer, all []explanation, withNamespace bool) {
 	slices.SortStableFunc(all, func(a, b explanation) int { return cmp.Compare(b.severity(), a.severity()) })
 	separator := ""
+	printed := printedSections{}
 	for _, e := range all {
 		for _, section := range e.sectionsForPeople() {
+			section, isNeeded := printed.withoutRepetition(e, section)
+			if !isNeeded {
+				continue
+			}
 			if withNamespace {
 				section.Summary = e.Namespace + ": " + section.Summary
 			}

@@ -18,6 +18,7 @@ package explain
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
@@ -35,11 +36,29 @@ func addUntolerated(ctx context.Context, management live.Reader, all []explanati
 		e.Untolerated = reports
 		for _, report := range reports {
 			if report.NotChecked == "" {
-				e.Sections = append(e.Sections, explanationSection{Summary: report.Title() + ":", Reasons: report.Lines("")})
+				e.Sections = append(e.Sections, explanationSection{Summary: report.Title() + ":", Reasons: report.Lines(""), isOfCluster: true})
 			}
 		}
 		for _, failure := range tolerations.DescribeFailures(reports) {
-			e.Sections = append(e.Sections, explanationSection{Summary: failure})
+			e.Sections = append(e.Sections, explanationSection{Summary: failure, isOfCluster: true})
 		}
 	}
+}
+
+// printedSections maps the text of each section about a Cluster's workloads to the object for which it was printed.
+type printedSections map[string]string
+
+// withoutRepetition shortens a section that an earlier object has had too. isNeeded is false if nothing remains of it.
+func (printed printedSections) withoutRepetition(e explanation, section explanationSection) (_ explanationSection, isNeeded bool) {
+	if !section.isOfCluster {
+		return section, true
+	}
+
+	text := fmt.Sprint(e.Namespace, section.Summary, section.Reasons)
+	first, isRepeated := printed[text]
+	if !isRepeated {
+		printed[text] = e.Name
+		return section, true
+	}
+	return explanationSection{Summary: section.Summary + " the same as for " + first + "."}, len(section.Reasons) > 0
 }

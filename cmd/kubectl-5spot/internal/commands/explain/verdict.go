@@ -193,5 +193,6 @@ func (s explanationSection) without(known string) explanationSection {
 			remains = append(remains, rest)
 		}
 	}
-	return explanationSection{Summary: s.Summary, Reasons: append(remains, others...)}
+	s.Reasons = slices.Concat(remains, others)
+	return s
 }
