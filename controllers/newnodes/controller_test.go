@@ -159,6 +159,16 @@ func TestReconcileReleasesANodeOnceItsMachineIsDeleted(t *testing.T) {
 	f.Expect(f.node("a").Spec.Taints).To(ConsistOf(HaveField("Key", corev1.TaintNodeNotReady)))
 }
 
+func TestReconcileReleasesANodeWhosePoolHasLostItsTaintsDuringAnOutage(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("a", func(machine *clusterv1.Machine) {
+		machine.OwnerReferences, machine.Annotations = nil, nil
+		machine.Status.Conditions = []metav1.Condition{{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionUnknown}}
+	})
+	f.register("a", withAutomaticHold)
+	f.Expect(f.stateAfter(time.Hour)).To(Equal("free"))
+}
+
 func TestReconcileHoldsANodeAtTheRetryAfterOneFailedRead(t *testing.T) {
 	f := newFixture(t)
 	f.addMachine("a")
