@@ -71,7 +71,7 @@ func (r *Reconciler) evictOvertakingPods(ctx context.Context, s *scope, node *co
 		s.state.bypassed.evictions[node.Name] = firstEviction{boot: s.state.nodes.boots[node.Name], at: now.Truncate(time.Second)}
 	}
 
-	blocked := slices.Concat(result.Refused, result.Unanswered)
+	blocked := result.Blocked()
 	return slices.Concat(remaining, result.Kept, blocked), needsRetry || len(blocked) > 0, err
 }
 

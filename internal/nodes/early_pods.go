@@ -151,7 +151,7 @@ func describeLateTaints(node *corev1.Node) string {
 
 // describeRemaining returns the Warning about the early Pods that are still on a Node, or "".
 func describeRemaining(node *corev1.Node, late string, result eviction.Result) string {
-	blocked := slices.Concat(result.Refused, result.Unanswered)
+	blocked := result.Blocked()
 	if len(result.Kept)+len(blocked) == 0 {
 		return ""
 	}

@@ -67,6 +67,9 @@ type Result struct {
 	Unanswered []string
 }
 
+// Blocked names the Pods that lose nothing, but have not been evicted yet.
+func (r *Result) Blocked() []string { return slices.Concat(r.Refused, r.Unanswered) }
+
 // answer is the response to one eviction.
 type answer struct {
 	pod string
