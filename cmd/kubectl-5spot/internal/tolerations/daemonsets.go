@@ -50,25 +50,27 @@ type DaemonSet struct {
 func (t Target) findDaemonSets(all []appsv1.DaemonSet) (found []DaemonSet) {
 	node := t.expectedNode()
 	declared := blocking(t.Declared)
-	declaredAndCopied, _ := taints.Merge(t.Declared, lastingTaints(t.MachineTaints))
+	merged, _ := taints.Merge(t.Declared, lastingTaints(t.MachineTaints))
+	declaredAndCopied := blocking(merged)
 	for i := range all {
 		ds := &all[i]
 		var unknownLabels []string
-		if t.Node == nil && !gate.WouldRunWithTaints(ds, node, nil) {
+		selectsNode := gate.WouldRunWithTaints(ds, node, nil)
+		if !selectsNode && t.Node == nil {
 			ds, unknownLabels = withoutUnknownLabels(ds, node)
+			selectsNode = gate.WouldRunWithTaints(ds, node, nil)
 		}
 
 		isKeptOff := func(taint corev1.Taint) bool { return !gate.WouldRunWithTaints(ds, node, []corev1.Taint{taint}) }
 		isAffected := func(taint corev1.Taint) bool {
 			return isKeptOff(taint) || secondsUntilDeletion(ds.Spec.Template.Spec.Tolerations, taint) != nil
 		}
-		selectsNode := gate.WouldRunWithTaints(ds, node, nil)
 		if !selectsNode || !slices.ContainsFunc(declared, isAffected) {
 			continue
 		}
 
 		blocked := DaemonSet{Namespace: ds.Namespace, Name: ds.Name, UnknownLabels: unknownLabels}
-		for _, taint := range blocking(declaredAndCopied) {
+		for _, taint := range declaredAndCopied {
 			if isAffected(taint) {
 				blocked.Tolerations = append(blocked.Tolerations, corev1.Toleration{Key: taint.Key, Operator: corev1.TolerationOpExists, Effect: taint.Effect})
 				blocked.MustComeFirst = blocked.MustComeFirst || !isKeptOff(taint)
