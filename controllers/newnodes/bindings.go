@@ -19,14 +19,13 @@ package newnodes
 import (
 	"context"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/watch"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // watchBindings triggers a reconcile with new reads as soon as a waiting Pod on the host network is bound. That Pod can make

@@ -20,9 +20,8 @@ import (
 	"slices"
 	"time"
 
-	"sigs.k8s.io/cluster-api/controllers/noderefutil"
-
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"

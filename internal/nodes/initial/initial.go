@@ -26,13 +26,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // Taints is the content of [v1alpha1.InitialTaintsAnnotation]. The JSON names are a stored format.

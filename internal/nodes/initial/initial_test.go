@@ -20,13 +20,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 var (
