@@ -44,6 +44,7 @@ const (
 
 // ScheduleOverrideSpec defines the state to enforce and when the override expires.
 // +kubebuilder:validation:XValidation:rule=`has(self.until) || has(self.state) && self.state == 'Reclaimed'`,message=`until is required: set it to the time at which the override expires, such as 2026-12-21T21:00:00Z`,fieldPath=.until
+// +kubebuilder:validation:XValidation:rule=`!has(self.nodeDrainTimeout) || has(self.state) && self.state == 'Stopped'`,message=`nodeDrainTimeout needs the state Stopped: remove the field, or change the state`,fieldPath=.nodeDrainTimeout
 type ScheduleOverrideSpec struct {
 	// state is Started to run the Machine, or Stopped to shut it down.
 	// The manager sets Reclaimed after an emergency reclaim of a ScheduledMachine.
@@ -54,6 +55,13 @@ type ScheduleOverrideSpec struct {
 	// unless state is Reclaimed. Expired overrides are deleted.
 	// +optional
 	Until metav1.Time `json:"until,omitzero"`
+
+	// nodeDrainTimeout replaces the field of that name in the target until the override expires. It counts from the start of
+	// the drain, and needs the state Stopped. The value is a duration from 1s to 24h, such as 10m.
+	// +optional
+	// +kubebuilder:validation:MaxLength=32
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message=`must be a duration from 1s to 24h in hours, minutes and seconds, such as 10m`
+	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
 	// by is the user who requested the override. It must be the caller or a user the caller may impersonate.
 	// +optional

@@ -122,7 +122,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) connectParts() {
 	r.observer = observe.Observer{
 		Objects:          providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &providers.Watcher{}, Shared: &providers.SharedReads{}},
-		Drainer:          &drain.Drainer{Nodes: r.Nodes, APIReader: r.APIReader},
+		Drainer:          &drain.Drainer{Nodes: r.Nodes, ClusterAPI: drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}},
 		WatchFilterValue: r.WatchFilterValue,
 	}
 

@@ -24,7 +24,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -38,14 +37,13 @@ func (p Pool) State() sizing.State {
 func (p Pool) Input(sources []sizing.Source, now time.Time) sizing.Input {
 	state := p.State()
 	return sizing.Input{
-		State:           state,
-		ManagerDrains:   state.ManagerDrains(),
-		Sources:         sources,
-		Now:             now,
-		ReadyNodes:      p.ReadyReplicas(),
-		PoolName:        p.GetName(),
-		OwnDrainTimeout: shutdown.OwnDrainTimeout(p.MachineSpec()),
-		StateLost:       !p.WasScheduled() && conditions.IsTrue(p, ReplicasScheduledCondition),
+		State:         state,
+		ManagerDrains: state.ManagerDrains(),
+		Sources:       sources,
+		Now:           now,
+		ReadyNodes:    p.ReadyReplicas(),
+		PoolName:      p.GetName(),
+		StateLost:     !p.WasScheduled() && conditions.IsTrue(p, ReplicasScheduledCondition),
 	}
 }
 

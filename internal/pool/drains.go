@@ -37,6 +37,7 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 		limit := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{})
 		progress.Surplus++
 		progress.DeletionTimeout = max(progress.DeletionTimeout, scaledown.DeletionTimeout(limit, m))
+		progress.DrainIsRefused = progress.DrainIsRefused || state.Attempt.IsRefused && limit.TimeoutOf(m) == 0
 		isLongest := progress.DeletingSince.IsZero() || !started.IsZero() && started.Before(progress.DeletingSince)
 		if isLongest {
 			progress.DeletingSince = started

@@ -24,6 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -57,4 +58,12 @@ func unreadySince(m *clusterv1.Machine) time.Time {
 		return ready.LastTransitionTime.Time
 	}
 	return ptr.Deref(m.DeletionTimestamp, metav1.Time{}).Time
+}
+
+// IsMadeUpFor reports whether a Machine that was created after a failure is Ready. The loss of a drain lasts until the pool
+// has grown again, so that a rollout does not hide it in the same night. newestReady is the result of [CreationOfNewestReady].
+func IsMadeUpFor(state sizing.State, reason string, failedAt, newestReady time.Time) bool {
+	isLossOfDrain := reason == v1alpha1.DrainTimedOutReason || reason == v1alpha1.VolumeDetachTimedOutReason
+	lastsUntilGrowth := isLossOfDrain && state.IsShrunk()
+	return !failedAt.After(newestReady) && !lastsUntilGrowth
 }

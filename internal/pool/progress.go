@@ -78,6 +78,8 @@ type Progress struct {
 	DeletionTimeout time.Duration
 	// DrainIsUnlimited is true if Removal describes a drain that no timeout will end.
 	DrainIsUnlimited bool
+	// DrainIsRefused is true if an eviction has been refused in such a drain of the manager.
+	DrainIsRefused bool
 	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
 	RecheckAfter time.Duration
 

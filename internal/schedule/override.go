@@ -183,12 +183,21 @@ func (p *Plan) previousTransition(unix int64) int64 {
 
 // ActiveOverride describes the first of the overrides that is in effect at t, or returns nil. They may be nil.
 func ActiveOverride(t time.Time, byPrecedence ...*v1alpha1.ScheduleOverride) *v1alpha1.ActiveOverride {
+	spec := OverrideInEffect(t, byPrecedence...)
+	if spec.State == "" {
+		return nil
+	}
+	return &v1alpha1.ActiveOverride{State: spec.State, Until: storable(spec.Until), By: spec.By, Reason: spec.Reason}
+}
+
+// OverrideInEffect is like [ActiveOverride], but returns the whole spec, or the zero value.
+func OverrideInEffect(t time.Time, byPrecedence ...*v1alpha1.ScheduleOverride) v1alpha1.ScheduleOverrideSpec {
 	for _, o := range byPrecedence {
 		if o != nil && (o.Spec.Until.After(t) || Reclaimed(o, t)) {
-			return &v1alpha1.ActiveOverride{State: o.Spec.State, Until: storable(o.Spec.Until), By: o.Spec.By, Reason: o.Spec.Reason}
+			return o.Spec
 		}
 	}
-	return nil
+	return v1alpha1.ScheduleOverrideSpec{}
 }
 
 // storable returns the nearest time that a status can hold. 9999-12-31T23:59:59-05:00 is in the year 10000 in UTC, which

@@ -72,6 +72,18 @@ spec:
                   the caller or a user the caller may impersonate.
                 maxLength: 1024
                 type: string
+              nodeDrainTimeout:
+                description: |-
+                  nodeDrainTimeout replaces the field of that name in the target until the override expires. It counts from the start of
+                  the drain, and needs the state Stopped. The value is a duration from 1s to 24h, such as 10m.
+                maxLength: 32
+                type: string
+                x-kubernetes-validations:
+                - message: must be a duration from 1s to 24h in hours, minutes and
+                    seconds, such as 10m
+                  rule: self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$')
+                    && self != '' && duration(self) >= duration('1s') && duration(self)
+                    <= duration('24h')
               reason:
                 description: reason is a human-readable explanation of why the schedule
                   is overridden.
@@ -103,6 +115,11 @@ spec:
               message: 'until is required: set it to the time at which the override
                 expires, such as 2026-12-21T21:00:00Z'
               rule: has(self.until) || has(self.state) && self.state == 'Reclaimed'
+            - fieldPath: .nodeDrainTimeout
+              message: 'nodeDrainTimeout needs the state Stopped: remove the field,
+                or change the state'
+              rule: '!has(self.nodeDrainTimeout) || has(self.state) && self.state
+                == ''Stopped'''
         required:
         - spec
         type: object

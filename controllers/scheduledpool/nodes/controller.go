@@ -15,8 +15,8 @@ limitations under the License.
 */
 
 // Package nodes performs the steps of a ScheduledPool's shutdown that need the workload cluster: it
-// counts the Pods on a Node, adds and removes the notice and closing taints, and drains the Node if Cluster API would
-// not. The controller that scales pools requests each step, and reads the result, through an annotation on the Machine.
+// counts the Pods on a Node, adds and removes the notice and closing taints, and drains the Node.
+// The controller that scales pools requests each step, and reads the result, through an annotation on the Machine.
 package nodes
 
 import (
@@ -84,7 +84,7 @@ type Reconciler struct {
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.drainer.Nodes = r.Nodes
-	r.drainer.APIReader = r.APIReader
+	r.drainer.ClusterAPI = drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
 	ofCluster := index.MachinesOfCluster(r.Client, hasPendingStep)
 	r.Nodes.Requests = index.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
@@ -99,6 +99,9 @@ func hasPendingStep(machine client.Object) bool {
 	state := scaledown.ShutdownOf(machine)
 	if machine.GetDeletionTimestamp().IsZero() {
 		return state.Stage != "" && state.Stage != scaledown.Removing
+	}
+	if isDrainedByClusterAPI(machine.(*clusterv1.Machine)) {
+		return true
 	}
 	// The Pods that have outlasted a drain can finish while a volume keeps their host.
 	step := conditions.GetReason(machine.(*clusterv1.Machine), clusterv1.MachineDeletingCondition)
@@ -118,6 +121,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx, "Cluster", klog.KObj(cluster)))
+	if isDrainedByClusterAPI(machine) {
+		return r.endFinishedDrain(ctx, cluster, machine)
+	}
+
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
 	result := r.performStep(ctx, cluster, machine, desired)
 	if !maps.Equal(desired.Annotations, machine.Annotations) {

@@ -23,12 +23,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -37,8 +43,7 @@ import (
 const maxAttemptBytes = 2048
 
 // drain makes one attempt to drain the Node, and sets its progress and result in desired. The start is stored before the
-// first attempt, so that a Machine without it has no cordon to remove. Only an attempt ends the drain, so Pods are evicted
-// even if the manager was down until the timeout.
+// first attempt.
 func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) workload.Result {
 	if conditions.IsTrue(machine, clusterv1.PausedCondition) { // The drain starts again when Cluster API has noticed the end of the pause.
 		return workload.Result{Outcome: workload.Done}
@@ -46,59 +51,100 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 
 	now := time.Now() // Not r.Clock, because drains are timed in real time, as in Cluster API.
 	now = instants.Latest(now, shutdown.ResumedAt(machine, now))
-	state := scaledown.ShutdownOf(machine)
 	progress := scaledown.CurrentDrain(machine)
-	if progress.Started.IsZero() {
-		shutdown.Drain{Started: now}.SetOn(desired)
+	isPaused, resumedAt, err := r.pauseOfPool(ctx, machine, progress.Started)
+	if isPaused || err != nil { // The end of that pause does not change the Machine.
+		return workload.Result{Outcome: workload.Waiting, RetryAfter: drain.PollInterval, Err: err}
+	}
+
+	state := scaledown.ShutdownOf(machine)
+	if progress.Started.IsZero() || progress.Started.Before(resumedAt) {
+		shutdown.Drain{Started: instants.Latest(now, resumedAt)}.SetOn(desired)
 		state.Attempt = scaledown.Attempt{}
 		state.SetOn(desired)
 		return workload.Result{Outcome: workload.Done}
 	}
 
-	report := drain.Report{Done: true}
-	if mayHaveNode(machine) {
-		report = r.drainer.Drain(ctx, cluster, machine, drain.Skips{
-			Pods:    metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation),
-			Volumes: metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation),
-		})
+	report := drain.Report{IsOver: true, Progress: progress}
+	if r.drainer.MayHaveNode(machine) {
+		timeouts := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine)
+		report = r.drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
 	}
 	if report.Postponed {
 		return workload.Result{Outcome: workload.Done, RetryAfter: report.RetryAfter}
 	}
 
-	state.Attempt, progress = judge(machine, ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}), report, now)
+	state.Attempt = attemptOf(report)
 	state.SetOn(desired)
-	progress.SetOn(desired)
+	report.Progress.SetOn(desired)
 	return workload.Result{Outcome: workload.Done, RetryAfter: drain.PollInterval} // A Pod that tolerates the cordon can still arrive.
 }
 
-// judge applies the timeouts to the report of an attempt.
-func judge(machine *clusterv1.Machine, limit scaledown.DrainLimit, report drain.Report, now time.Time) (scaledown.Attempt, shutdown.Drain) {
-	progress := scaledown.CurrentDrain(machine)
-	if report.Done {
-		return scaledown.Attempt{IsOver: true}, progress
+// pauseOfPool reports whether the Machine's pool or one of its ScheduledPools is paused. Otherwise, it returns when the last
+// pause of those ended that existed at the start of the drain.
+func (r *Reconciler) pauseOfPool(ctx context.Context, machine *clusterv1.Machine, drainStart time.Time) (isPaused bool, resumedAt time.Time, err error) {
+	p, found, err := pool.OfMember(ctx, r.Client, machine)
+	if !found {
+		return false, time.Time{}, err
 	}
 
-	timeouts := drain.Timeouts{Pods: limit.TimeoutOf(machine), Volumes: limit.Policy().VolumeTimeout(machine)}
-	progress = timeouts.Progress(progress, report, now)
-	if !shutdown.HasPassed(timeouts.Deadline(progress, &report), now) {
-		return scaledown.Attempt{Message: status.Shorten(report.Obstacle, maxAttemptBytes)}, progress
+	scheduledPools, err := schedules.Schedules(ctx, pool.Indexed(r.Client), p)
+	owners := []shutdown.Owner{p}
+	for _, sp := range scheduledPools {
+		owners = append(owners, sp)
 	}
 
-	lost := shutdown.LossOf(limit.Policy(), machine, report.Remains(now), report.Running.Names).Failure
-	if lost == nil {
-		return scaledown.Attempt{IsOver: true}, progress
+	for _, o := range owners {
+		isPaused = isPaused || annotations.HasPaused(o) || conditions.IsTrue(o, clusterv1.PausedCondition)
+		if o.GetCreationTimestamp().Time.Before(drainStart) {
+			resumedAt = instants.Latest(resumedAt, shutdown.ResumedAt(o, time.Time{}))
+		}
 	}
-	return scaledown.Attempt{IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes)}, progress
+	return isPaused, resumedAt, availability.Ignore(err)
+}
+
+// attemptOf returns the part of a report that is stored on the Machine.
+func attemptOf(report drain.Report) scaledown.Attempt {
+	lost := report.Loss.Failure
+	switch {
+	case !report.IsOver:
+		return scaledown.Attempt{IsRefused: report.IsRefused, Message: status.Shorten(report.Obstacle, maxAttemptBytes)}
+	case lost == nil:
+		return scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI}
+	default:
+		return scaledown.Attempt{IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes)}
+	}
+}
+
+// endFinishedDrain ends Cluster API's drain of a Node whose Pods have all finished. Before 1.15, Cluster API would keep
+// waiting for those with the behavior WaitCompleted.
+func (r *Reconciler) endFinishedDrain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (ctrl.Result, error) {
+	if !r.drainer.FindRunning(ctx, cluster, machine).AllHaveFinished {
+		return ctrl.Result{RequeueAfter: drain.PollInterval}, nil
+	}
+
+	_, err := status.Metadata(ctx, client.WithFieldOwner(r.Client, shutdown.AfterOwnDrain), machine, func(m *clusterv1.Machine) {
+		shutdown.SkipDrain(&m.ObjectMeta, shutdown.AfterOwnDrain)
+	})
+	return ctrl.Result{}, err
+}
+
+// isDrainedByClusterAPI reports whether Cluster API is draining a Machine that a ScheduledMachine or a scheduled pool has removed.
+func isDrainedByClusterAPI(machine *clusterv1.Machine) bool {
+	isDraining := conditions.GetReason(machine, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingDrainingNodeReason
+	if !isDraining || metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
+		return false
+	}
+	return !shutdown.DrainOf(machine).Started.IsZero() || scaledown.ShutdownOf(machine).DrainLimit != nil
 }
 
 // uncordon removes the cordon of a cancelled drain, and then its progress from desired.
 func (r *Reconciler) uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) workload.Result {
-	report := drain.Report{Done: true}
-	if mayHaveNode(machine) {
+	report := drain.Report{IsOver: true}
+	if r.drainer.MayHaveNode(machine) {
 		report = r.drainer.Uncordon(ctx, cluster, machine)
 	}
-	if report.Done {
+	if report.IsOver {
 		shutdown.Drain{}.SetOn(desired)
 	}
 	if !report.Postponed {
@@ -107,9 +153,4 @@ func (r *Reconciler) uncordon(ctx context.Context, cluster *clusterv1.Cluster, m
 		state.SetOn(desired)
 	}
 	return workload.Result{Outcome: workload.Done, RetryAfter: report.RetryAfter}
-}
-
-// mayHaveNode reports whether the drainer could find a Node. Other Machines need no connection to their Cluster.
-func mayHaveNode(machine *clusterv1.Machine) bool {
-	return machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID != ""
 }

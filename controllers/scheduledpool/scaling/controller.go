@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -92,6 +93,10 @@ type Reconciler struct {
 
 // reader returns the reader for the functions of package pool.
 func (r *Reconciler) reader() client.Reader { return pool.Indexed(r.Client) }
+
+func (r *Reconciler) clusterAPI() drain.ClusterAPI {
+	return drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
+}
 
 // Reconcile scales one MachineDeployment or reports why it cannot, and requeues at the next schedule
 // transition.
@@ -188,17 +193,13 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime
-	in.ManagerDrains = len(sources) > 0 && r.managerDrains(ctx, cluster, p)
+	removal := drain.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines)}
+	in.ManagerDrains = len(sources) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != drain.ByClusterAPI
 	o := decide.Observe(cluster, p, machines, in)
+	o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0 && !r.clusterAPI().IsKnownToDrain(ctx, cluster)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
 	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
 	return o, nil
-}
-
-// managerDrains reports whether the manager must drain the surplus Nodes of a pool before it lowers the replicas.
-// The provider of a MachinePool chooses the hosts itself, so no Node can be drained in advance.
-func (r *Reconciler) managerDrains(ctx context.Context, cluster *clusterv1.Cluster, p pool.Pool) bool {
-	return !p.IsMachinePool() && risks.MaySkipDrain(ctx, cluster, r.lookups)
 }
 
 // readSources evaluates the schedules of a pool: its ScheduledPools, and the ClusterClass variable named schedule.

@@ -52,6 +52,12 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 		return ctrl.Result{}, nil
 	}
 
+	if o.StartsDrain(d) {
+		if err := r.confirmInputs(ctx, o); err != nil {
+			return ctrl.Result{}, fmt.Errorf("confirming the schedules before a drain: %w", err)
+		}
+	}
+
 	now := time.Now() // Cluster API records the steps of a deletion in real time.
 	var deadlines []time.Time
 	var errs []error

@@ -14,24 +14,24 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package drain drains the Node of a Machine and waits for its volumes, for Clusters in which Cluster API does neither.
+// Package drain drains the Node of a Machine and waits for its volumes, before the Machine is deleted. Unlike Cluster API's
+// drain of a terminating Machine, this one can be cancelled when a window opens. [ClusterAPI.WhoDrains] has the exceptions.
 //
-// It evicts Pods with Cluster API's own drain package, so the same labels and MachineDrainRules apply. No call waits for
-// a Pod: each makes one attempt, and reports what remains.
+// A deletion hook would be no alternative: it also follows the deletion, and blocks it if no manager runs.
+//
+// The package evicts Pods with Cluster API's own drain package, so the same labels and MachineDrainRules apply. No call
+// waits for a Pod: each makes one attempt, and reports what remains.
 package drain
 
 import (
 	"context"
 	"errors"
-	"fmt"
-	"net/url"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
@@ -40,7 +40,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -57,8 +56,8 @@ const maxEvictionReportBytes = 2048
 type Drainer struct {
 	// Nodes limits how many workers each workload cluster can occupy.
 	Nodes *workload.Nodes
-	// APIReader lists the MachineDrainRules of the management cluster.
-	APIReader client.Reader
+	// ClusterAPI also lists the MachineDrainRules.
+	ClusterAPI
 
 	reads  sharedReads
 	rounds memo.Expiring[drainKey, *round]
@@ -66,30 +65,37 @@ type Drainer struct {
 
 // Report is the result of one attempt.
 type Report struct {
-	// Done is true if no Pod or volume remains, or if the Node does not exist.
-	Done bool
-	// PodsAreGone and VolumesAreDetached are false if the attempt could not find that out.
-	PodsAreGone, VolumesAreDetached bool
-	// Running describes the Pods that the attempt has found.
-	Running Running
-	// HasVolumes is true if the attempt has found an attached volume.
-	HasVolumes bool
-	// IsEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
-	// being refused, and must be repeated.
-	IsEvicting bool
-	// NodeCreated is zero if the Node is missing or could not be read.
-	NodeCreated time.Time
+	// IsOver is true if the Machine may be deleted now: nothing remains, the timeouts have expired, or IsLeftToClusterAPI is true.
+	IsOver, IsLeftToClusterAPI bool
+	// Progress must be stored on the Machine.
+	Progress shutdown.Drain
+	// TimesOut is the end of the timeout that is running, or zero.
+	TimesOut time.Time
+	// Loss describes what stops with the host after the timeouts.
+	Loss shutdown.Loss
 	// Postponed is true if no attempt was made although the cluster is healthy, for example while the manager connects.
 	Postponed bool
 	// Obstacle names the remaining Pods or volumes, or explains why they are unknown.
 	Obstacle string
+	// IsRefused is true if a disruption budget, a webhook or an admission policy has refused an eviction.
+	IsRefused bool
 	// RetryAfter is the delay before the next attempt.
 	RetryAfter time.Duration
 }
 
-// NeedsMoreTime reports whether the Machine should stay even after its drain timeout: a Pod is being evicted, or
-// volumes may be attached. That includes a Node that could not be checked.
-func (r Report) NeedsMoreTime() bool { return r.IsEvicting || !r.VolumesAreDetached }
+// findings are what an attempt has found on the Node.
+type findings struct {
+	Report
+	// podsAreGone and volumesAreDetached are false if the attempt could not find that out.
+	podsAreGone, volumesAreDetached bool
+	running                         Running
+	hasVolumes                      bool
+	// isEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
+	// being refused, and must be repeated.
+	isEvicting bool
+	// nodeCreated is zero if the Node is missing or could not be read.
+	nodeCreated time.Time
+}
 
 // visit holds the objects of one attempt.
 type visit struct {
@@ -106,17 +112,65 @@ type Skips struct {
 	Pods, Volumes bool
 }
 
-// Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes.
-func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, skips Skips) Report {
-	report := Report{PodsAreGone: skips.Pods, VolumesAreDetached: skips.Volumes}
-	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(attemptCtx context.Context, v visit) error {
-		report.NodeCreated = v.node.CreationTimestamp.Time
-		if !skips.Pods {
-			if err := d.evictPods(attemptCtx, v, &report); err != nil {
+// SkipsOf reads Cluster API's annotations, except for those that the manager sets after its own drain, and those with
+// one of the ignored values.
+func SkipsOf(machine *clusterv1.Machine, ignored ...string) Skips {
+	isExcludedBy := func(annotation string) bool {
+		by, isSet := machine.Annotations[annotation]
+		return isSet && by != shutdown.AfterOwnDrain && !slices.Contains(ignored, by)
+	}
+	return Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
+}
+
+// Request describes one attempt. The start of the drain must be stored on the Machine, so that a Machine without it has
+// no cordon to remove.
+type Request struct {
+	Cluster  *clusterv1.Cluster
+	Machine  *clusterv1.Machine
+	Skips    Skips
+	Timeouts shutdown.Timeouts
+	// Now is the real time.
+	Now time.Time
+}
+
+// Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes. Only an
+// attempt ends a drain, so Pods are evicted even if the manager was down until the timeout.
+func (d *Drainer) Drain(ctx context.Context, r Request) Report {
+	removal := Removal{Cluster: r.Cluster, Machines: []clusterv1.Machine{*r.Machine}, HasPreDrainHook: hasPreDrainHook(r.Machine)}
+	leftToClusterAPI := Report{IsOver: true, IsLeftToClusterAPI: true, Progress: shutdown.DrainOf(r.Machine)}
+	switch d.WhoDrains(ctx, removal) {
+	case ByClusterAPI:
+		return leftToClusterAPI
+	case AfterNodeLookup:
+		obstacle := "Cluster API has not found the Node yet, and would skip the pre-drain hook and the drain: check the connection to Cluster " + r.Cluster.Name
+		return r.judge(findings{Report: Report{Obstacle: obstacle, RetryAfter: PollInterval}})
+	}
+
+	found, result := d.examine(ctx, r)
+	report := r.judge(found)
+	if report.Postponed {
+		return report
+	}
+
+	failingSince := d.roundOf(r.Machine).noteAttempt(result, r.Now)
+	removal.IsCutOff = isCutOff(r.Cluster, failingSince, r.Now, report.IsOver)
+	if removal.IsCutOff && d.WhoDrains(ctx, removal) == ByClusterAPI {
+		return leftToClusterAPI
+	}
+	return report
+}
+
+// examine sends the requests of one attempt to the workload cluster.
+func (d *Drainer) examine(ctx context.Context, r Request) (findings, workload.Result) {
+	found := findings{podsAreGone: r.Skips.Pods, volumesAreDetached: r.Skips.Volumes}
+	result := d.attempt(ctx, d.Nodes.Do, r.Cluster, r.Machine, func(attemptCtx context.Context, v visit) error {
+		found.nodeCreated = v.node.CreationTimestamp.Time
+		if !r.Skips.Pods {
+			if err := d.evictPods(attemptCtx, v, &found); err != nil {
 				return err
 			}
 		}
-		if skips.Volumes {
+		if r.Skips.Volumes {
 			return nil
 		}
 
@@ -124,41 +178,49 @@ func (d *Drainer) Drain(ctx context.Context, cluster *clusterv1.Cluster, machine
 		// first request would then fail at once, and mark the whole cluster as unreachable.
 		volumesCtx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
 		defer cancel()
-		return v.checkVolumes(volumesCtx, &report)
+		return v.checkVolumes(volumesCtx, &found)
 	})
-	return report.after(result)
+
+	found.Report = found.after(result)
+	return found, result
 }
 
-func (v visit) checkVolumes(ctx context.Context, report *Report) error {
+func (v visit) checkVolumes(ctx context.Context, found *findings) error {
 	attached, err := v.describeAttachedVolumes(ctx)
-	report.VolumesAreDetached = attached == "" && err == nil
-	report.HasVolumes = attached != ""
-	report.addObstacle(attached)
+	found.volumesAreDetached = attached == "" && err == nil
+	found.hasVolumes = attached != ""
+	found.addObstacle(attached)
 	return err
 }
 
-func (d *Drainer) evictPods(ctx context.Context, v visit, report *Report) error {
+func (d *Drainer) evictPods(ctx context.Context, v visit, found *findings) error {
 	progress := shutdown.DrainOf(v.machine)
 	if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
 		return err
 	}
 
-	pods, err := v.listPods(ctx)
+	pods, onlyReturned, err := v.listWork(ctx)
 	if err != nil {
 		return err
 	}
 
-	report.Running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
+	found.running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
 	result := d.requestEvictions(ctx, v, pods)
-	report.PodsAreGone = result.DrainCompleted()
-	report.IsEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
+	if onlyReturned { // Their replacements would return too, so the drain ends as soon as their evictions are accepted.
+		result.PodsDeletionTimestampSet = nil
+	}
+
+	found.podsAreGone = result.DrainCompleted()
+	found.isEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
 	for failure := range result.PodsFailedEviction {
-		if !refusal.MatchString(failure) {
-			report.IsEvicting = true
+		if refusal.MatchString(failure) {
+			found.IsRefused = true
+		} else {
+			found.isEvicting = true
 		}
 	}
 
-	report.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
+	found.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
 	return nil
 }
 
@@ -172,7 +234,7 @@ func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
 }
 
-// Uncordon removes the cordon that Drain has set. It leaves any other cordon in place.
+// Uncordon removes the cordon that Drain has set. It leaves any other cordon in place. IsOver reports the success.
 func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
 	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(ctx context.Context, v visit) error {
 		if !shutdown.HasDrainCordon(v.node) {
@@ -197,7 +259,7 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 	key := client.ObjectKeyFromObject(cluster)
 	return run(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}, cluster, func(ctx context.Context) error {
 		return d.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
-			node, err := d.readNode(ctx, live, key, machine)
+			node, err := d.readNode(ctx, live, machine)
 			if node == nil {
 				return err
 			}
@@ -218,7 +280,7 @@ func (r Report) after(result workload.Result) Report {
 	var unlisted unlistedPods
 	switch {
 	case result.Outcome == workload.Done && r.Obstacle == "":
-		return Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}
+		return Report{IsOver: true}
 	case errors.As(result.Err, &unlisted):
 		r.addObstacle(unlisted.Error())
 	case result.Outcome != workload.Waiting:
@@ -245,62 +307,4 @@ func newHelper(rules, remote client.Client, node *corev1.Node) *capidrain.Helper
 		return &capidrain.Helper{Client: rules, RemoteClient: remote, GracePeriodSeconds: 1, SkipWaitForDeleteTimeoutSeconds: 1}
 	}
 	return &capidrain.Helper{Client: rules, RemoteClient: remote, GracePeriodSeconds: gracePeriodOfThePod}
-}
-
-// unlistedPods is a failure to classify the Pods of a reachable cluster, such as an invalid MachineDrainRule.
-type unlistedPods struct{ error }
-
-func (v visit) listPods(ctx context.Context) (*capidrain.PodDeleteList, error) {
-	pods, err := v.helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
-	if err == nil || ctx.Err() != nil {
-		return pods, err
-	}
-
-	var transport *url.Error
-	var rejection apierrors.APIStatus
-	isFailedRequest := errors.As(err, &transport) || errors.As(err, &rejection)
-	if isFailedRequest {
-		return pods, err
-	}
-	return nil, unlistedPods{err}
-}
-
-// readNode reads the Machine's Node from the API server, because the cache omits its volumes. It returns nil if there is none.
-func (d *Drainer) readNode(ctx context.Context, live client.Client, cluster client.ObjectKey, machine *clusterv1.Machine) (*corev1.Node, error) {
-	name, err := d.nodeName(cluster, machine)
-	if name == "" {
-		return nil, err
-	}
-	return object.Find[corev1.Node](ctx, live, client.ObjectKey{Name: name})
-}
-
-// FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them belongs to the Machine.
-func (d *Drainer) FindsNoNode(machine *clusterv1.Machine) bool {
-	name, err := d.nodeName(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine)
-	return name == "" && err == nil
-}
-
-// nodeName returns the name of the Machine's Node, or "". A Machine lacks its nodeRef after a restore, and Cluster API
-// sets it late in a Cluster without a control plane, whose Nodes it does not watch.
-func (d *Drainer) nodeName(cluster client.ObjectKey, machine *clusterv1.Machine) (string, error) {
-	if machine.Status.NodeRef.IsDefined() || machine.Spec.ProviderID == "" {
-		return machine.Status.NodeRef.Name, nil
-	}
-
-	candidates, known := d.Nodes.Lookup(cluster, []string{machine.Spec.ProviderID})
-	if !known {
-		return "", fmt.Errorf("the Nodes of Cluster %s cannot be read", cluster.Name)
-	}
-
-	candidates = slices.DeleteFunc(candidates, func(node corev1.Node) bool {
-		owner := node.Annotations[clusterv1.MachineAnnotation]
-		isOfOtherMachine := owner != "" && owner != machine.Name
-		return node.Spec.ProviderID != machine.Spec.ProviderID || isOfOtherMachine
-	})
-	if len(candidates) == 0 {
-		return "", nil
-	}
-
-	newest := slices.MaxFunc(candidates, func(a, b corev1.Node) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
-	return newest.Name, nil
 }

@@ -17,11 +17,13 @@ limitations under the License.
 package drain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -45,6 +47,8 @@ type round struct {
 	answers, previous map[podKey]error
 	// isUnfinished is true if the last attempt had no time for some Pod.
 	isUnfinished bool
+	// failingSince is the time since which each attempt has failed to reach the Node, or zero.
+	failingSince time.Time
 }
 
 // podKey has the UID, because a StatefulSet reuses the name.
@@ -59,14 +63,30 @@ type drainKey struct {
 	started int64
 }
 
-// requestEvictions evicts the Pods that are next in the drain order, until the time of the attempt is over.
-func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
-	key := drainKey{machine: client.ObjectKeyFromObject(v.machine), started: shutdown.DrainOf(v.machine).Started.Unix()}
+// roundOf returns the memory of a Machine's drain.
+func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
+	key := drainKey{machine: client.ObjectKeyFromObject(machine), started: shutdown.DrainOf(machine).Started.Unix()}
 	r, found := d.rounds.Get(key)
 	if !found {
 		r = &round{}
 	}
 	d.rounds.Set(key, r, roundMemory)
+	return r
+}
+
+// noteAttempt updates failingSince, and returns it.
+func (r *round) noteAttempt(result workload.Result, now time.Time) time.Time {
+	if result.Failed() {
+		r.failingSince = cmp.Or(r.failingSince, now)
+	} else {
+		r.failingSince = time.Time{}
+	}
+	return r.failingSince
+}
+
+// requestEvictions evicts the Pods that are next in the drain order, until the time of the attempt is over.
+func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
+	r := d.roundOf(v.machine)
 	r.beginAttempt()
 
 	helper := *v.helper

@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
@@ -44,7 +43,7 @@ type Running struct {
 func (d *Drainer) FindRunning(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Running {
 	var running Running
 	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
-		pods, err := v.listPods(ctx)
+		pods, err := v.listPods(ctx, *v.helper)
 		if err == nil {
 			running = v.running(ctx, pods)
 		}
@@ -61,9 +60,7 @@ func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Runni
 
 	var names []string
 	for _, pod := range pods.Pods() {
-		if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
-			names = append(names, client.ObjectKeyFromObject(pod).String())
-		}
+		names = append(names, client.ObjectKeyFromObject(pod).String())
 	}
 
 	slices.Sort(names)
@@ -76,7 +73,7 @@ func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Runni
 func (v visit) withEvictedPods(ctx context.Context, ofDrain *capidrain.PodDeleteList) *capidrain.PodDeleteList {
 	helper := *v.helper
 	helper.SkipWaitForDeleteTimeoutSeconds = 0
-	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
+	pods, err := v.listPods(ctx, helper)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the evicted Pods of an unreachable Node, so a report of lost Pods omits them", "Node", klog.KObj(v.node))
 		return ofDrain

@@ -22,37 +22,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
-// Timeouts limit a drain by the manager. Any Pod keeps the Machine until Pods expires. Afterwards, volumes, stopping Pods
-// and a Node that cannot be checked keep it until Volumes expires. Zero means no limit.
-type Timeouts struct {
-	Pods, Volumes time.Duration
-}
+// judge applies the timeouts to what an attempt has found.
+func (r Request) judge(found findings) Report {
+	report := found.Report
+	report.Progress = shutdown.DrainOf(r.Machine)
+	if report.IsOver || report.Postponed {
+		report.TimesOut = r.Timeouts.Deadline(report.Progress)
+		return report
+	}
 
-// Progress returns the starts of the timeouts that apply to what an attempt has found.
-func (t Timeouts) Progress(stored shutdown.Drain, found Report, now time.Time) shutdown.Drain {
-	hasJoinedSince := found.NodeCreated.After(stored.Started) && !found.NodeCreated.After(now)
-	waitsForPods := !found.PodsAreGone && !shutdown.HasPassed(shutdown.Deadline(stored.Started, t.Pods), now)
+	started := report.Progress.Started
+	hasJoinedSince := found.nodeCreated.After(started) && !found.nodeCreated.After(r.Now)
+	waitsForPods := !found.podsAreGone && !shutdown.HasPassed(shutdown.Deadline(started, r.Timeouts.Pods), r.Now)
+	needsMoreTime := found.isEvicting || !found.volumesAreDetached // That includes a Node that could not be checked.
 	switch {
 	case hasJoinedSince:
-		return shutdown.Drain{Started: now}
-	case waitsForPods:
-		stored.Ended = time.Time{}
-	case stored.Ended.IsZero() && found.NeedsMoreTime():
-		stored.Ended = now
+		report.Progress = shutdown.Drain{Started: r.Now}
+	case waitsForPods || !needsMoreTime:
+		report.Progress.Ended = time.Time{}
+	case report.Progress.Ended.IsZero():
+		report.Progress.Ended = r.Now
 	}
-	return stored
-}
 
-// Deadline returns the end of the timeout that is running, or zero if it has no limit. attempt may be nil.
-func (t Timeouts) Deadline(progress shutdown.Drain, attempt *Report) time.Time {
-	needsMoreTime := attempt == nil || attempt.NeedsMoreTime()
-	if needsMoreTime && !progress.Ended.IsZero() {
-		return shutdown.Deadline(progress.Ended, t.Volumes)
+	report.TimesOut = r.Timeouts.Deadline(report.Progress)
+	report.IsOver = shutdown.HasPassed(report.TimesOut, r.Now)
+	if report.IsOver {
+		remains := shutdown.Remains{Pods: !found.podsAreGone && !found.running.AllHaveFinished, Volumes: found.hasVolumes, Report: report.Obstacle, WaitsEndedAt: r.Now}
+		report.Loss = shutdown.LossOf(r.Timeouts, r.Machine, remains, found.running.Names)
 	}
-	return shutdown.Deadline(progress.Started, t.Pods)
-}
-
-// Remains returns what stops with the host if the Machine is deleted now.
-func (r Report) Remains(now time.Time) shutdown.Remains {
-	return shutdown.Remains{Pods: !r.PodsAreGone && !r.Running.AllHaveFinished, Volumes: r.HasVolumes, Report: r.Obstacle, WaitsEndedAt: now}
+	return report
 }

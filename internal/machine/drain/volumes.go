@@ -76,7 +76,7 @@ func (v visit) attachedVolumes(ctx context.Context) (sets.Set[string], error) {
 
 // volumesOfSkippedPods returns the volumes of the Pods that stay on the Node, under both names of attachedVolumes.
 func (v visit) volumesOfSkippedPods(ctx context.Context) (sets.Set[string], error) {
-	pods, err := v.listPods(ctx)
+	pods, err := v.listPods(ctx, *v.helper)
 	if err != nil {
 		return nil, err
 	}

@@ -40,8 +40,8 @@ const (
 // is the start of that drain.
 const cordonAnnotation = "5spot.finos.org/drain-cordon"
 
-// Drain is the progress of a drain that the manager performs before it deletes a Machine, because Cluster API would
-// skip it. The times come from the real clock, like those of Cluster API's drain.
+// Drain is the progress of the drain that precedes the deletion of a Machine. The times come from the real clock, like
+// those of Cluster API's drain.
 type Drain struct {
 	// Started is zero if there is no such drain.
 	Started time.Time
@@ -101,4 +101,18 @@ func Uncordon(ctx context.Context, workload client.Client, node *corev1.Node) er
 		return fmt.Errorf("uncordoning the Node: %w", err)
 	}
 	return nil
+}
+
+// Timeouts limit a drain. In the manager's, any Pod keeps the Machine until Pods expires. Afterwards, volumes, stopping
+// Pods and a Node that cannot be checked keep it until Volumes expires. Zero means no limit.
+type Timeouts struct {
+	Pods, Volumes time.Duration
+}
+
+// Deadline returns the end of the timeout that a drain has reached, or zero if it has no limit.
+func (t Timeouts) Deadline(progress Drain) time.Time {
+	if !progress.Ended.IsZero() {
+		return Deadline(progress.Ended, t.Volumes)
+	}
+	return Deadline(progress.Started, t.Pods)
 }

@@ -73,23 +73,25 @@ func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
 }
 
 // Judge is like [LossOf] for a caller that has not listed the Pods.
-func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss { return LossOf(p, m, r, nil) }
+func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
+	return LossOf(p.TimeoutsOf(m), m, r, nil)
+}
 
 // LossOf returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it. running names
 // the Pods that stop with the host, if they are known. The report cannot replace them: it names only a few Pods for each
 // cause, and some of those may have left since.
-func LossOf(p Policy, m *clusterv1.Machine, r Remains, running []string) Loss {
+func LossOf(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss {
 	if r.WaitsEndedAt.IsZero() {
 		return Loss{}
 	}
 
 	var reasons, sentences []string
-	if r.Volumes && !skipsWait(p.VolumeTimeout(m)) {
+	if r.Volumes && !skipsWait(t.Volumes) {
 		reasons = append(reasons, v1alpha1.VolumeDetachTimedOutReason)
 		sentences = append(sentences, fmt.Sprintf("The volumes of Machine %s did not detach within %s, so its host is deleted while they are attached. "+
-			"Check that they still exist, and find out why they did not detach.", m.Name, p.VolumeTimeout(m)))
+			"Check that they still exist, and find out why they did not detach.", m.Name, t.Volumes))
 	}
-	losesPods := r.Pods && !skipsWait(p.drainTimeout(m))
+	losesPods := r.Pods && !skipsWait(t.Pods)
 	if losesPods {
 		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
 		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+

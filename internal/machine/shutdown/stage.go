@@ -113,6 +113,11 @@ func (p Policy) deletionAt(machine *clusterv1.Machine, now time.Time) (Stage, ti
 	}
 }
 
+// TimeoutsOf returns the timeouts that result from the policy and the Machine's own.
+func (p Policy) TimeoutsOf(machine *clusterv1.Machine) Timeouts {
+	return Timeouts{Pods: p.drainTimeout(machine), Volumes: p.VolumeTimeout(machine)}
+}
+
 // drainTimeout returns the timeout of the policy or that of the Machine, whichever ends a drain first. Zero means no limit.
 func (p Policy) drainTimeout(machine *clusterv1.Machine) time.Duration {
 	return ShorterTimeout(ptr.Deref(p.DrainTimeout, 0), OwnDrainTimeout(&machine.Spec))

@@ -24,12 +24,12 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -40,7 +40,7 @@ const searchRetry = time.Minute
 type NodeIndexFunc func(cluster client.ObjectKey) leftbehind.PoolIndex
 
 // FindNodesWithoutMachine skips paused pools, because a move or a restore may not have created their Machines yet.
-func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc) (err error) {
+func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reader, indexOf NodeIndexFunc, deletesNodes func(context.Context, *clusterv1.Cluster) bool) (err error) {
 	for i := range o.pools {
 		p := &o.pools[i]
 		if p.poolOrClusterPaused || p.clusterIsUnwatched {
@@ -56,6 +56,7 @@ func (o Observation) FindNodesWithoutMachine(ctx context.Context, c client.Reade
 		if err != nil {
 			return err
 		}
+		p.keepsNodes = len(p.leftBehind) > 0 && !deletesNodes(ctx, p.cluster)
 	}
 	return nil
 }
@@ -125,7 +126,7 @@ func (s *stoppingNodes) withhold(pools []observedPool, now time.Time) {
 	s.since = map[poolNode]time.Time{}
 	for i := range pools {
 		p := &pools[i]
-		if len(p.leftBehind) == 0 || !p.keepsNodesOfDeletedMachines() || p.previous.NodesWithoutMachine > 0 {
+		if len(p.leftBehind) == 0 || !p.keepsNodes || p.previous.NodesWithoutMachine > 0 {
 			continue
 		}
 		p.leftBehind = slices.DeleteFunc(p.leftBehind, func(n leftbehind.Node) bool {
@@ -137,11 +138,6 @@ func (s *stoppingNodes) withhold(pools []observedPool, now time.Time) {
 			return now.Sub(s.since[key]) < leftbehind.StopTime
 		})
 	}
-}
-
-// keepsNodesOfDeletedMachines relies on the fact that Cluster API deletes only the Nodes that it would drain.
-func (p observedPool) keepsNodesOfDeletedMachines() bool {
-	return p.hasNoControlPlane || p.decision.ManagerDrains() || p.Risk().Reason == pool.ProviderSkipsDrainReason
 }
 
 // countWithoutMachine keeps the last count while the Nodes cannot be read.

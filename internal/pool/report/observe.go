@@ -115,8 +115,9 @@ type observedPool struct {
 	// leftBehind holds the Nodes that have outlived their Machines. unsearched is true if they are unknown.
 	leftBehind []leftbehind.Node
 	unsearched bool
-	// hasNoControlPlane is true if the Cluster has neither a control plane object nor control plane Machines.
-	hasNoControlPlane bool
+	// keepsNodes is true if the pool has such Nodes, and Cluster API deletes no Node of its Cluster.
+	keepsNodes bool
+	cluster    *clusterv1.Cluster
 	// taints are those that are declared for the pool. tainted has a message for each reason of NodeTainted that applies.
 	taints  []v1alpha1.NodeTaint
 	tainted map[string]string
@@ -219,7 +220,7 @@ func (o *Observer) Observe(ctx context.Context, c client.Reader, sp *v1alpha1.Sc
 			}
 		}
 
-		observed.hasNoControlPlane = capi.HasNoControlPlane(cluster)
+		observed.cluster = cluster
 		observed.observeWatchFilter(cluster, o.WatchFilterValue)
 		observed.previous, _ = reports.Of(p)
 		observed.cause = o.causes[p.String()]

@@ -29,6 +29,10 @@ import (
 type Attempt struct {
 	// IsOver is true if the Machine may be deleted, because its Node is drained or the timeouts have expired.
 	IsOver bool `json:"over,omitempty"`
+	// IsLeftToClusterAPI is true if it is over because Cluster API has to drain the Node.
+	IsLeftToClusterAPI bool `json:"leftToClusterAPI,omitempty"`
+	// IsRefused is true if a disruption budget, a webhook or an admission policy has refused an eviction.
+	IsRefused bool `json:"refused,omitempty"`
 	// LossReason is the reason of the failed window if Pods or volumes remain after the timeouts.
 	LossReason string `json:"lossReason,omitempty"`
 	// Message describes that loss, or else the Pods and volumes for which the drain waits.

@@ -42,7 +42,7 @@ const (
 	Notified Stage = "Notified"
 	// Closing means that the Node is tainted against new Pods, and its remaining Pods are counted.
 	Closing Stage = "Closing"
-	// Draining means that the manager cordons and drains the Node, because Cluster API would not.
+	// Draining means that the manager cordons and drains the Node.
 	Draining Stage = "Draining"
 	// Removing means that the Machine is marked for deletion at the next scale-down.
 	Removing Stage = "Removing"

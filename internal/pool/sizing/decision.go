@@ -32,10 +32,8 @@ type Input struct {
 	// ReadyNodes ends the hold on the autoscaler maximum after a start from zero.
 	ReadyNodes int32
 
-	// PoolName is the name of the pool, and OwnDrainTimeout the drain timeout in its Machine template.
-	PoolName        string
-	OwnDrainTimeout time.Duration
-	// ManagerDrains is true if Cluster API would delete the Machines without a drain. Surplus replicas then stay after their
+	PoolName string
+	// ManagerDrains is false if Cluster API drains the Nodes after the scale-down. Otherwise, surplus replicas then stay after their
 	// grace period, until [Decision.WithoutIdleReplicas] reports that their Nodes are drained.
 	ManagerDrains bool
 	// StateLost is true if another user or controller has removed the stored state.
@@ -49,8 +47,6 @@ type Input struct {
 	Paused bool
 	// Reset is true if the replicas fell back to their default, so that the scheduled size must be written again.
 	Reset bool
-	// UnknownNodes is true if Cluster API has not looked up the Node of a Machine, and would therefore not drain it.
-	UnknownNodes bool
 	// idleReplicas is the number of surplus replicas that need no further wait, because they are idle or drained.
 	idleReplicas int32
 }
@@ -107,7 +103,7 @@ func (d Decision) IsSettling() bool { return d.in.Now.Before(d.seen.Settling.Unt
 
 // Until returns the next time at which the decision changes on its own, or zero if there is none.
 func (d Decision) Until() time.Time {
-	times := []time.Time{d.GraceEnd(), d.NodeLookupEnd(), d.seen.Settling.Until.Time, d.hold.Until.Time, d.nextNotice}
+	times := []time.Time{d.GraceEnd(), d.seen.Settling.Until.Time, d.hold.Until.Time, d.nextNotice}
 	for _, s := range d.in.Sources {
 		times = append(times, s.nextTransition())
 	}

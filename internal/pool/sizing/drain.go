@@ -17,6 +17,7 @@ limitations under the License.
 package sizing
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -32,6 +33,14 @@ func (s State) ManagerDrains() bool { return s.seen.ManagerDrains }
 // IsDraining reports whether the grace period of some replicas has ended, and they wait for the manager's drain.
 func (d Decision) IsDraining() bool { return d.in.ManagerDrains && d.ReplicasAfterDrain() < d.Replicas }
 
+// UndrainedReplicas returns the number of replicas that wait for the manager's drain.
+func (d Decision) UndrainedReplicas() int32 {
+	if !d.IsDraining() {
+		return 0
+	}
+	return d.Replicas - d.ReplicasAfterDrain()
+}
+
 // ReplicasAfterDrain returns the replicas that are wanted or in their grace period.
 func (d Decision) ReplicasAfterDrain() int32 {
 	return d.afterEndedPeriods(d.runningPeriods(), d.Replicas, d.in.Now)
@@ -40,9 +49,21 @@ func (d Decision) ReplicasAfterDrain() int32 {
 // PendingDrainLimit returns the limit for the drains that precede the running scale-down.
 func (d Decision) PendingDrainLimit() scaledown.DrainLimit {
 	if d.IsDraining() {
-		return d.drainLimitFor(d.ReplicasAfterDrain())
+		return d.WithRequestedTimeout(d.drainLimitFor(d.ReplicasAfterDrain()))
 	}
-	return d.drainLimitFor(d.Remaining())
+	return d.WithRequestedTimeout(d.drainLimitFor(d.Remaining()))
+}
+
+// WithRequestedTimeout returns the limit with the nodeDrainTimeout of an override, if one of the schedules has such an
+// override. It takes precedence over the timeouts of all schedules.
+func (d Decision) WithRequestedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
+	var requested time.Duration
+	for _, s := range d.in.Sources {
+		requested = max(requested, s.requestedDrainTimeout)
+	}
+
+	limit.Timeout.Duration = cmp.Or(requested, limit.Timeout.Duration)
+	return limit
 }
 
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
@@ -132,4 +153,9 @@ func longerTimeout(a, b time.Duration) time.Duration {
 func (s State) IsScaledToZero() bool {
 	removesAll := s.ScaleDown != nil && s.ScaleDown.Remaining == 0
 	return removesAll && s.Replicas == 0
+}
+
+// IsShrunk reports whether a scheduled scale-down is running, or the pool has not grown since the last one.
+func (s State) IsShrunk() bool {
+	return s.GracePeriod != nil || s.ScaleDown != nil && s.Replicas <= s.ScaleDown.Remaining
 }

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later
@@ -46,7 +45,7 @@ func (c situation) resize(s State) State {
 	}
 
 	s.seen.ManagerDrains = c.in.ManagerDrains
-	next := c.lowerOrWait(s, replicas) // It waits for Cluster API to find the Nodes that must be drained.
+	next := s.loweredTo(replicas)
 	if next.Replicas <= c.Remaining() {
 		return c.withWantedBoundsAndMinReplicas(next)
 	}
@@ -96,46 +95,14 @@ func planSurplus(running []surplus, replicas, limit int32, now time.Time) (perio
 	return periods
 }
 
-// lowerOrWait lowers the replicas, and records the drain timeout for the Machines that this removes. While Cluster API would
-// skip a drain, it waits instead, for at most the shorter of that timeout and the one in the pool's Machine template.
-func (c situation) lowerOrWait(s State, replicas int32) State {
-	earlier := s.seen.NodeLookup
-	s.seen.NodeLookup = nodeLookup{}
-	if replicas >= s.Replicas {
-		return s
+// loweredTo lowers the replicas, and records the drain timeout for the Machines that this removes.
+func (s State) loweredTo(replicas int32) State {
+	if replicas < s.Replicas {
+		s.seen.Drain = new(s.drainLimitFor(replicas))
+		s.Replicas = replicas
 	}
-
-	limit := s.drainLimitFor(replicas)
-	if c.in.UnknownNodes { // Cluster API does not drain a Machine whose Node it has not looked up.
-		now := c.in.Now.UTC().Truncate(time.Second)
-		wait := nodeLookup{Since: instants.Earliest(earlier.Since, now)}
-		timeout := shutdown.ShorterTimeout(limit.Timeout.Duration, c.in.OwnDrainTimeout)
-		if timeout > 0 {
-			wait.Until = wait.Since.Add(timeout)
-		}
-
-		if timeout == 0 || c.in.Now.Before(wait.Until) { // If neither timeout is set, the wait has no limit.
-			s.seen.NodeLookup = wait
-			return s
-		}
-	}
-
-	s.Replicas = replicas
-	s.seen.Drain = &limit
 	return s
 }
-
-// nodeLookup is the wait of a scale-down for Cluster API to look up Nodes. Until is zero if it has no limit.
-type nodeLookup struct {
-	Since time.Time `json:"since"`
-	Until time.Time `json:"until,omitzero"`
-}
-
-// WaitsForNodeLookup reports whether a scale-down waits because of [Input.UnknownNodes].
-func (s State) WaitsForNodeLookup() bool { return !s.seen.NodeLookup.Since.IsZero() }
-
-// NodeLookupEnd returns the time at which that wait ends, or zero if it has no limit.
-func (s State) NodeLookupEnd() time.Time { return s.seen.NodeLookup.Until }
 
 // runningPeriods returns the running grace periods, earliest first. Earlier releases store only one, without its size.
 func (s State) runningPeriods() []surplus {
@@ -166,7 +133,6 @@ func (s State) withGracePeriodReset() State {
 		s.GracePeriod = &GracePeriod{Replicas: s.GracePeriod.Replicas}
 	}
 	s.seen.Surplus = nil
-	s.seen.NodeLookup = nodeLookup{}
 	return s
 }
 

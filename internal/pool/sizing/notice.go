@@ -49,7 +49,7 @@ func (d Decision) KeepsNotices() bool {
 	if d.IsPaused() {
 		return d.IsFrozen()
 	}
-	return d.Obstacle != nil || d.IsSettling() || d.WaitsForNodeLookup() || d.IsDraining()
+	return d.Obstacle != nil || d.IsSettling() || d.IsDraining()
 }
 
 // withNotices adds the removals whose notice has begun, and the time at which the next taint is due.

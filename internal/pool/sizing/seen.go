@@ -53,9 +53,8 @@ type seen struct {
 	LostSize *int32 `json:"lostSize,omitempty"`
 
 	// Surplus holds the running grace periods. Read it with [State.runningPeriods].
-	Surplus    []surplus  `json:"surplus,omitempty"`
-	NodeLookup nodeLookup `json:"nodeLookup,omitzero"`
-	// ManagerDrains holds [Input.ManagerDrains] for the readers that cannot look up the control plane.
+	Surplus []surplus `json:"surplus,omitempty"`
+	// ManagerDrains holds [Input.ManagerDrains] for the readers that do not decide who drains.
 	ManagerDrains bool `json:"managerDrains,omitempty"`
 	// Drain applies to the Machines of [State.ScaleDown], until it is recorded on each of them.
 	Drain *scaledown.DrainLimit `json:"drain,omitempty"`

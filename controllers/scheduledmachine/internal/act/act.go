@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -157,13 +158,14 @@ func (a *Actor) perform(ctx context.Context, s state.Snapshot, next decide.Step,
 	case decide.StartDrain, decide.StoreDrain:
 		return a.storeDrain(ctx, s, next)
 	case decide.Drain:
-		done.Drain = new(a.Observer.Drainer.Drain(ctx, s.Cluster, s.Machine, s.DrainSkips()))
+		request := drain.Request{Cluster: s.Cluster, Machine: s.Machine, Skips: s.DrainSkips(), Timeouts: s.Timeouts(), Now: s.DrainClock()}
+		done.Drain = new(a.Observer.Drainer.Drain(ctx, request))
 		return s, nil
 	case decide.Uncordon:
 		done.Uncordon = a.uncordon(ctx, s)
 		return s, nil
 	case decide.DeleteMachine:
-		return a.deleteMachine(ctx, s, next.DeletionCause, done.Drain)
+		return a.deleteMachine(ctx, s, next.DeletionCause, ptr.Deref(done.Drain, drain.Report{}))
 	case decide.DeleteChildren:
 		return a.deleteChildren(ctx, s)
 	default:

@@ -60,17 +60,15 @@ func hasUnrecordedShutdown(s state.Snapshot) bool {
 }
 
 // forMachine returns the next step for the state of the Machine. Before a deletion, the Machine gets its current hooks
-// and timeouts, and the manager's own drain if it needs one. A Machine that stays is kept up to date.
+// and timeouts, and its drain. A Machine that stays is kept up to date.
 func forMachine(s state.Snapshot, done Attempts) Step {
 	sm := s.ScheduledMachine
 	var next Step
 	switch {
 	case state.IsDeleting(sm) && !slices.Contains(sm.Finalizers, v1alpha1.ScheduledMachineFinalizer):
 		return Step{} // The Machine was deleted or orphaned, and only other controllers' finalizers remain.
-	case state.IsDeleting(sm) && slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents):
-		// The user passed --cascade=orphan. The policy in config/admission/deletion.yaml keeps the garbage collector
-		// from removing that finalizer before this controller has seen it.
-		return forOrphaning(s, done.Uncordon)
+	case s.IsOrphaning():
+		return forOrphaning(s, done)
 	case s.KeepsRestoredHost():
 		// A backup has restored a host without its Machine, and no Machine is due to adopt it. The step only reports the
 		// host, because deleting it would skip the drain.
@@ -89,7 +87,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 		next.Action = UpdateMachine
 		return next
 	}
-	if next.Action == DeleteMachine && s.Node.NeedsDrain { // Cluster API may skip the drain in this Cluster, so the manager does it.
+	if next.Action == DeleteMachine && s.Node.NeedsDrain {
 		next = drainFirst(s, done, next)
 	}
 
@@ -131,8 +129,7 @@ func forRunning(s state.Snapshot, done Attempts) Step {
 			// A restore can create the Cluster last. Until then, the Node cannot be drained, and Cluster API deletes no host.
 			return WaitFor(v1alpha1.ClusterNotFoundReason, "Machine %s cannot be drained, because Cluster %s does not exist: restore it", s.Machine.Name, s.ScheduledMachine.Spec.ClusterName)
 		}
-		// A deleted ScheduledMachine can wait for Cluster API to find the Node. The kill switch and a reclaim do not wait.
-		return deleteAfterNodeLookup(s)
+		return deleteOrDefer(s, s.Message)
 	case schedule.WithCluster:
 		// A foreground deletion only removes the Cluster from the Machine's two owners, and leaves the Machine.
 		if state.IsForegroundDeletion(s.Cluster) {

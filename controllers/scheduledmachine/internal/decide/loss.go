@@ -24,30 +24,8 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
-
-// LossOfDeletion returns the loss of a shutdown if the manager deletes the Machine although Pods or volumes remain, or
-// may remain. attempt is the manager's own attempt to drain the Node, or nil.
-// A loss is the failure to report because Pods or volumes go down with their host. It is zero if there is none.
-// What remains after an attempt is no loss if the user has chosen not to wait for it, with a timeout of one second.
-func LossOfDeletion(s state.Snapshot, attempt *drain.Report) shutdown.Loss {
-	switch {
-	case attempt != nil:
-		return shutdown.LossOf(shutdown.ForMachine(s.ScheduledMachine.Spec), s.Machine, attempt.Remains(s.RealNow), attempt.Running.Names)
-	// Cluster API has still not found the Node, so it cannot drain it. The manager does not drain it either.
-	case needsNodeLookup(s) && !s.Node.NeedsDrain:
-		message := "Cluster API did not find the Node of Machine " + s.Machine.Name + " in time, so its host may be deleted without a drain"
-		// An idle or unhealthy Machine is deleted during its grace period, without a wait for the lookup.
-		hasWaited := state.IsDeleting(s.ScheduledMachine) || !s.Now.Before(s.GracePeriodEnd())
-		if hasWaited {
-			message += ". To wait longer, increase spec.nodeDrainTimeout"
-		}
-		return shutdown.NewLoss(s.RealNow, message, v1alpha1.DrainTimedOutReason)
-	}
-	return shutdown.Loss{}
-}
 
 // LossOfShutdown returns the loss of a shutdown that Cluster API has performed: Pods or volumes outlasted a timeout of
 // more than one second. deletion describes the Machine when the deletion of its host began. If it is nil, only the
@@ -66,7 +44,7 @@ func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Los
 		remains.Report = strings.TrimSpace(remains.Report + "\n" + blockingPods)
 	}
 	// With an empty policy, the Machine's own timeouts apply.
-	return shutdown.LossOf(shutdown.Policy{}, deletion.Machine, remains, deletion.Running)
+	return shutdown.LossOf(shutdown.Policy{}.TimeoutsOf(deletion.Machine), deletion.Machine, remains, deletion.Running)
 }
 
 // lossOfUnseenShutdown returns a loss if the status shows a blocked drain whose Machine has since disappeared or been
@@ -80,7 +58,7 @@ func lossOfUnseenShutdown(s state.Snapshot) shutdown.Loss {
 		return shutdown.Loss{}
 	}
 
-	timedOutAt, message := shutdown.UnseenTimeout(sm, nil, drainTimeout(s), s.RealNow)
+	timedOutAt, message := shutdown.UnseenTimeout(sm, nil, s.Timeouts().Pods, s.RealNow)
 	if timedOutAt.IsZero() {
 		return shutdown.Loss{}
 	}

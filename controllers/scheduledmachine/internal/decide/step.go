@@ -48,8 +48,7 @@ const (
 	StoreDrain
 	// Uncordon removes the cordon of that drain from the Node of a Machine that is being orphaned.
 	Uncordon
-	// DeleteMachine deletes the Machine. Cluster API then drains the Node, unless the manager had to, and
-	// deletes the related objects.
+	// DeleteMachine deletes the Machine. Cluster API then deletes the related objects.
 	DeleteMachine
 	// DeleteChildren deletes bootstrap and infrastructure objects that no Machine will use.
 	DeleteChildren

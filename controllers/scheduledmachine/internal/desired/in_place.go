@@ -46,7 +46,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	// Users can extend a drain or cut it short. It continues while the schedule is disabled or missing.
 	isDeletingWithValidSpec := state.IsDeleting(m) && len(s.SpecErrors) == 0
 	if s.Want != schedule.Keep || isDeletingWithValidSpec {
-		m.Spec.Deletion = shutdown.WithTimeouts(m.Spec.Deletion, sm.Spec)
+		m.Spec.Deletion = s.Timeouts().SetOn(m.Spec.Deletion)
 	}
 	if state.IsDeleting(m) {
 		unblockDeletion(s, m, owned)
@@ -56,8 +56,11 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	if !state.IsDeleting(sm) && !s.IsReclaimed() {
 		shutdown.UndoSkips(&m.ObjectMeta, v1alpha1.EmergencyReclaimEvent) // The reclaim ended before the deletion started.
 	}
-	if s.CurrentDrain().Started.IsZero() {
-		shutdown.Drain{}.SetOn(&m.ObjectMeta) // The drain was cancelled.
+	if s.CurrentDrain().Started.IsZero() { // The drain was cancelled.
+		shutdown.Drain{}.SetOn(&m.ObjectMeta)
+	}
+	if s.CurrentDrain().Started.IsZero() || s.IsOrphaning() {
+		shutdown.UndoSkips(&m.ObjectMeta, shutdown.AfterOwnDrain)
 	}
 	if s.Want == schedule.Gone || s.Cluster == nil {
 		return m

@@ -64,7 +64,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 			Taints:            copied.WithValues(copied.Taints, sm.Spec.NodeTaints),
 			InfrastructureRef: reference(s.Sources.Infrastructure),
 			Bootstrap:         clusterv1.Bootstrap{ConfigRef: reference(s.Sources.Bootstrap)},
-			Deletion:          shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, sm.Spec),
+			Deletion:          shutdown.TimeoutsOf(sm.Spec).SetOn(clusterv1.MachineDeletionSpec{}),
 		},
 	}
 

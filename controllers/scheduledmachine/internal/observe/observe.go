@@ -168,7 +168,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 
 	// shutdownWhenIdle treats a host without a Node as idle. Without a control plane, only the manager can find that out.
 	s.Node.IsMissing = s.SearchesForNode() && o.Drainer.FindsNoNode(machine)
-	s.Node.NeedsDrain = o.mustDrain(ctx, s)
+	s.Node.NeedsDrain = o.mustDrain(s)
 	return s
 }
 

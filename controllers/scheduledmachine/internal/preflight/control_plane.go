@@ -27,7 +27,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -53,8 +52,6 @@ type controlPlaneState struct {
 	target string
 	// provisioning is true if the control plane has a desired version but reports no running version yet.
 	provisioning bool
-	// external is true if the control plane reports that it has no Machines, as that of a managed service does.
-	external bool
 }
 
 func (s controlPlaneState) isUpgrading() bool { return IsOlder(s.version, s.target) }
@@ -74,7 +71,6 @@ func newControlPlaneState(cluster *clusterv1.Cluster, controlPlane *unstructured
 		version:      cmp.Or(lowest, desired, cluster.Spec.Topology.Version),
 		target:       cmp.Or(topologyTarget(cluster), desired, highest),
 		provisioning: lowest == "" && desired != "",
-		external:     util.IsExternalManagedControlPlane(controlPlane),
 	}
 }
 
@@ -146,12 +142,6 @@ func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneR
 	isProvisioned := last.err == nil && !last.state.provisioning
 	isAtRest := isProvisioned && !last.state.isUpgrading()
 	return last, isAtRest && s.Objects.Freshness.Accepts(last.readAt)
-}
-
-// HasExternalControlPlane reports whether the Cluster's control plane is known to report status.externalManagedControlPlane.
-func (r *Checker) HasExternalControlPlane(ctx context.Context, s Subject) bool {
-	state, err := r.readControlPlane(ctx, s)
-	return err == nil && state.external
 }
 
 // readControlPlane returns the versions of a Cluster's control plane. It uses only the Cluster if the control plane

@@ -144,12 +144,13 @@ func NamesFinalizers(s state.Snapshot) bool {
 // for each bootstrap or infrastructure object that has finalizers. A known obstacle is reported at once.
 func (in Input) deletionRemedy(measured *v1alpha1.Outcome) string {
 	isOverdue := outcome.IsOverdue(measured, v1alpha1.HostNotDeletedReason)
+	isRefused := in.Result.Drain != nil && in.Result.Drain.IsRefused
 	switch {
 	case in.Machine == nil && isOverdue:
 		return finalizerHints(in.ObsoleteChildren()...)
 	case in.Machine == nil:
 		return ""
-	case !state.IsDeleting(in.Machine) && isOverdue:
+	case !state.IsDeleting(in.Machine) && (isOverdue || isRefused):
 		return timeoutHint(in.Snapshot)
 	case !state.IsDeleting(in.Machine):
 		return ""
@@ -168,12 +169,11 @@ func timeoutHint(s state.Snapshot) string {
 	waitsForVolumes := hasDrainEnded || step == clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	waitsForPods := !hasDrainEnded && (!state.IsDeleting(s.Machine) || step == clusterv1.MachineDeletingDrainingNodeReason)
 
-	timeouts := shutdown.WithTimeouts(clusterv1.MachineDeletionSpec{}, s.ScheduledMachine.Spec)
 	switch {
-	case waitsForVolumes && *timeouts.NodeVolumeDetachTimeoutSeconds == 0:
+	case waitsForVolumes && s.Timeouts().Volumes == 0:
 		return bullet("The wait has no time limit: remove its cause, or set spec.nodeVolumeDetachTimeout to delete the host with its volumes attached")
-	case waitsForPods && *timeouts.NodeDrainTimeoutSeconds == 0:
-		return bullet(shutdown.UnlimitedDrainRemedy)
+	case waitsForPods && s.Timeouts().Pods == 0:
+		return bullet(shutdown.DrainRemedy(state.ScheduledMachineKind.Kind, s.ScheduledMachine))
 	}
 	return ""
 }

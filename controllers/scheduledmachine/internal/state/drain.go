@@ -17,9 +17,11 @@ limitations under the License.
 package state
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -48,13 +50,24 @@ func (s Snapshot) SearchesForNode() bool {
 // DrainSkips returns the steps of a drain that the Machine is excluded from by Cluster API's annotations. The annotations
 // of a reclaim can outlast it, so they count only for a terminating ScheduledMachine, whose reclaim has no override.
 func (s Snapshot) DrainSkips() drain.Skips {
-	isExcludedBy := func(annotation string) bool {
-		by, isSet := s.Machine.Annotations[annotation]
-		isSetByReclaim := by == v1alpha1.EmergencyReclaimEvent
-		mayBeObsolete := isSetByReclaim && !IsDeleting(s.ScheduledMachine)
-		return isSet && !mayBeObsolete
+	if IsDeleting(s.ScheduledMachine) {
+		return drain.SkipsOf(s.Machine)
 	}
-	return drain.Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
+	return drain.SkipsOf(s.Machine, v1alpha1.EmergencyReclaimEvent)
+}
+
+// Timeouts returns the timeouts of the spec, or those that result from the nodeDrainTimeout of an override.
+func (s Snapshot) Timeouts() shutdown.Timeouts {
+	spec := s.ScheduledMachine.Spec
+	override := schedule.OverrideInEffect(s.Now, s.Inputs.Override, s.Inputs.SharedOverride)
+	spec.NodeDrainTimeout = cmp.Or(override.NodeDrainTimeout, spec.NodeDrainTimeout)
+	return shutdown.TimeoutsOf(spec)
+}
+
+// IsOrphaning reports whether the user has deleted the ScheduledMachine with --cascade=orphan. The policy in
+// config/admission/deletion.yaml keeps the garbage collector from removing that finalizer before this controller has seen it.
+func (s Snapshot) IsOrphaning() bool {
+	return IsDeleting(s.ScheduledMachine) && slices.Contains(s.ScheduledMachine.Finalizers, metav1.FinalizerOrphanDependents)
 }
 
 // CurrentDrain returns the stored drain if it belongs to the removal that is due, and otherwise the zero value. A drain

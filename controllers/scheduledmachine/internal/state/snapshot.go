@@ -120,7 +120,7 @@ type Host struct {
 	ObstacleErr error
 }
 
-// Node describes the Machine's Node in a Cluster where Cluster API does not look after it.
+// Node describes what the manager knows about the Machine's Node.
 type Node struct {
 	// IsMissing is true if [Snapshot.SearchesForNode] applies, and the host is known not to have joined.
 	IsMissing bool

@@ -26,10 +26,12 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -71,7 +73,7 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 func (o *Observed) hasEnded(c *metav1.Condition) bool {
 	startsWithoutMachines := o.Pool.IsMachinePool() && len(o.Machines) == 0 && o.Pool.ReadyReplicas() < o.Pool.Replicas()
 	canFail := o.IsScheduled() || o.Scheduled.HasBegunToStop()
-	return !canFail || startsWithoutMachines || !c.LastTransitionTime.After(pool.CreationOfNewestReady(o.Machines))
+	return !canFail || startsWithoutMachines || pool.IsMadeUpFor(o.Current, c.Reason, c.LastTransitionTime.Time, pool.CreationOfNewestReady(o.Machines))
 }
 
 // findFailure returns the condition for what the pool and its Machines show now, or nil. stored may be nil.
@@ -86,9 +88,8 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return windowFailed(status.NewFailedWindow(realNow, losses[0].Reason, losses[0].Message))
 	}
 
-	interrupted := o.interruptedDrain()
-	if interrupted != nil {
-		return interrupted
+	if o.SkipsInterruptedDrains {
+		return o.lossOfInterruptedDrains()
 	}
 
 	removed := o.Current.ScaledAway(o.Machines)
@@ -108,19 +109,35 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
 }
 
-// interruptedDrain returns the condition for a Machine that someone else has deleted while the manager's drain still
-// waited, or nil. Cluster API does not continue that drain.
-func (o *Observed) interruptedDrain() *metav1.Condition {
+// InterruptedDrains returns the Machines that someone else has deleted while the manager's drain still waited.
+func (o *Observed) InterruptedDrains() (interrupted []Member) {
 	for i := range o.Machines {
 		m := &o.Machines[i]
+		if m.DeletionTimestamp.IsZero() {
+			continue
+		}
+
 		state := scaledown.ShutdownOf(m)
-		wasWaiting := state.Stage == scaledown.Draining && !state.Attempt.IsOver && state.Attempt.Message != ""
-		if wasWaiting && !m.DeletionTimestamp.IsZero() {
-			message := "Machine " + m.Name + " was deleted during its drain, for example by a rollout, so its remaining Pods stop with the host. " + state.Attempt.Message
-			return windowFailed(status.NewFailedWindow(m.DeletionTimestamp.Time, v1alpha1.DrainTimedOutReason, message))
+		if state.Stage == scaledown.Draining && !state.Attempt.IsOver && state.Attempt.Message != "" {
+			interrupted = append(interrupted, Member{Machine: m, Shutdown: state})
 		}
 	}
-	return nil
+	return interrupted
+}
+
+func (o *Observed) lossOfInterruptedDrains() *metav1.Condition {
+	var messages []string
+	var at time.Time
+	for _, m := range o.InterruptedDrains() {
+		at = instants.Latest(at, m.Machine.DeletionTimestamp.Time)
+		messages = append(messages, m.DescribeInterruption())
+	}
+	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, sentences.Join(messages...)))
+}
+
+// DescribeInterruption describes the loss of one of the [Observed.InterruptedDrains].
+func (m Member) DescribeInterruption() string {
+	return "Machine " + m.Machine.Name + " was deleted during its drain, for example by a rollout, so its remaining Pods stop with the host. " + m.Attempt.Message
 }
 
 // judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.
@@ -170,15 +187,11 @@ func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))
 }
 
-// LossesOfScaleDown returns what a step loses by lowering the replicas, because a wait before that has timed out: for
-// Cluster API to find a Node, or for the manager's own drain. Lost volumes come first.
+// LossesOfScaleDown returns what a step loses by lowering the replicas, because the manager's drain has timed out. Lost
+// volumes come first.
 func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
 	if d.Replicas >= o.Current.Replicas {
 		return nil
-	}
-	if unknown := o.machineWithUnknownNode(); unknown != "" {
-		return []*status.Problem{status.NewProblem(v1alpha1.DrainTimedOutReason,
-			"Cluster API did not find the Node of Machine "+unknown+" in time, so hosts may be deleted without a drain. To wait longer, increase nodeDrainTimeout")}
 	}
 
 	for _, m := range o.Members() {

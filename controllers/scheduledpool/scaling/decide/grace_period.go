@@ -20,12 +20,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -34,13 +32,11 @@ import (
 // If the manager drains the Nodes, each Machine is removed after its drain.
 func (o *Observed) continueGracePeriod(d Step) Step {
 	detail := d.DescribeGracePeriod()
-	cause := "the surplus Machines are idle. "
 	switch {
+	case d.IsDraining() && o.Pool.IsMachinePool():
+		detail = "Cluster API has not found all Nodes yet, and would skip their drain: check that Cluster " + o.Cluster.Name + " is reachable"
 	case d.IsDraining():
 		detail = "The manager is draining the surplus Nodes"
-		cause = "the drain of the surplus Nodes has ended. "
-	case d.WaitsForNodeLookup():
-		detail = o.describeNodeLookup(d.NodeLookupEnd())
 	}
 
 	d.Condition.Reason = sizing.GracePeriodReason
@@ -59,7 +55,9 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 
 	hasMarkedMachines := !idle.marking && idle.unmarked < d.Replicas
 	if obstacle == "" && hasMarkedMachines {
-		d.Cause = cause + d.Cause
+		if !d.IsDraining() {
+			d.Cause = "the surplus Machines are idle. " + d.Cause
+		}
 		d.Decision = d.WithoutIdleReplicas(idle.unmarked)
 	}
 	return d
@@ -69,11 +67,9 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 func (o *Observed) whyIdleMachinesStay(d Step) string {
 	switch {
 	case o.Pool.IsRollingOut(o.Machines) && !o.hasDrainedAllNodes(d):
-		return "Idle Machines are kept during the rollout, because Cluster API might delete a busy one instead"
+		return "Machines are kept during the rollout, because Cluster API might delete a busy one instead"
 	case d.Replicas > d.GracePeriod.Replicas && !d.IsDraining():
 		return "Idle Machines are kept, because a user or another controller scaled the pool up"
-	case o.machineWithUnknownNode() != "":
-		return "Idle Machines are kept until Cluster API has looked up all Nodes"
 	default:
 		return ""
 	}
@@ -85,29 +81,6 @@ func (o *Observed) hasDrainedAllNodes(d Step) bool {
 	return d.IsDraining() && d.ReplicasAfterDrain() == 0 && !slices.ContainsFunc(o.Members(), mayBeBusy)
 }
 
-// machineWithUnknownNode names a Machine that Cluster API would drain only after it has found the Node, or returns "".
-func (o *Observed) machineWithUnknownNode() string {
-	if o.ManagerDrains || capi.HasNoControlPlane(o.Cluster) {
-		return "" // Cluster API drains no Node there. Without a control plane, it never reports that a host has not joined.
-	}
-	for i := range o.Machines {
-		m := &o.Machines[i]
-		if m.DeletionTimestamp.IsZero() && capi.IsNodeUnknown(m) {
-			return m.Name
-		}
-	}
-	return ""
-}
-
-func (o *Observed) describeNodeLookup(end time.Time) string {
-	limit := "without a limit, because there is no drain timeout"
-	if !end.IsZero() {
-		limit = "until " + end.UTC().Format(time.RFC3339) + " at the latest"
-	}
-	return fmt.Sprintf("Cluster API has not found the Node of Machine %s yet, and would skip its drain. The scale-down waits %s: check that Cluster %s is reachable",
-		o.machineWithUnknownNode(), limit, o.Cluster.Name)
-}
-
 // isIdle needs a count even for a Machine without a nodeRef, because its host can have joined without a providerID.
 func (m Member) isIdle() bool { return m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0 }
 
@@ -115,12 +88,15 @@ func (m Member) isDrained() bool {
 	return m.Stage == scaledown.Draining && m.Attempt.IsOver && !scaledown.CurrentDrain(m.Machine).Started.IsZero()
 }
 
+func (m Member) awaitsFirstAttempt() bool { return m.Attempt == scaledown.Attempt{} && m.Problem == "" }
+
 // idleShutdown is the next step of shutdownWhenIdle and of the manager's drain.
 type idleShutdown struct {
 	shutdowns map[string]scaledown.Shutdown
 	// unmarked is the number of Machines that are not marked for deletion.
 	unmarked int32
-	// marking is true if a mark is not visible yet. Lowering the replicas could then delete the wrong Machine.
+	// marking is true if a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
+	// true until each drain has had its first attempt, so that one write removes all empty Nodes.
 	marking bool
 	// waitingFor describes one Machine that is not idle.
 	waitingFor string
@@ -146,11 +122,12 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 		surplus = len(members) - int(o.Scheduled.Remaining())
 	}
 	counting := !d.IsDraining() && needsCounting(members, surplus)
+	mayStartDrain := removeIdle || d.ReplicasAfterDrain() == 0 // A drain would only cost Pods if its Machine has to stay.
 
 	plan := idleShutdown{shutdowns: map[string]scaledown.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
 		isEmpty := m.isDrained() || m.isIdle() && !o.ManagerDrains // The volumes of an idle Node may not have detached yet.
-		needsDrain := i < overdue || m.Stage == scaledown.Draining || removeIdle && m.isIdle()
+		needsDrain := i < overdue && mayStartDrain || m.Stage == scaledown.Draining || removeIdle && m.isIdle()
 
 		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
 		switch {
@@ -167,6 +144,9 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 			plan.marking = plan.marking || m.Stage != scaledown.Removing
 		case o.ManagerDrains && needsDrain:
 			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit())}
+			plan.marking = plan.marking || m.awaitsFirstAttempt()
+		case !d.Policy().WhenIdle: // Its drain must wait.
+			continue
 		}
 		plan.shutdowns[m.Machine.Name] = next
 		plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())

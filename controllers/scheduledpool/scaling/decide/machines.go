@@ -23,6 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
@@ -32,7 +33,14 @@ func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) scaledown.DrainLimit
 	if d.IsPaused() {
 		return scaledown.DrainLimit{}
 	}
-	return o.Current.DrainLimitOf(m)
+	return d.WithRequestedTimeout(o.Current.DrainLimitOf(m))
+}
+
+// StartsDrain reports whether a step asks for the first evictions on any Node.
+func (o *Observed) StartsDrain(d Step) bool {
+	return slices.ContainsFunc(o.Members(), func(m Member) bool {
+		return m.Stage != scaledown.Draining && d.Shutdowns[m.Machine.Name].Stage == scaledown.Draining
+	})
 }
 
 // SetShutdown moves a Machine to another stage, which discards its Pod count and the result of its drain. Without a
@@ -48,6 +56,9 @@ func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	if !keepsStage || !keepsNotice {
 		desired.SetOn(machine)
 	}
+
+	isDrained := desired.Stage == scaledown.Removing && desired.Attempt.IsOver && !desired.Attempt.IsLeftToClusterAPI
+	shutdown.SetSkipsAfterOwnDrain(machine, isDrained)
 
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	switch {

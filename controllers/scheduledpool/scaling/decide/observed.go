@@ -46,8 +46,11 @@ type Observed struct {
 	Topology  *ownership.TopologyEntry
 	Owners    ownership.Owners
 
-	// ManagerDrains is true if the manager drains the surplus Nodes, because Cluster API would not.
+	// ManagerDrains is true if the manager drains the surplus Nodes before the scale-down. A MachinePool then only waits,
+	// until Cluster API has found its Nodes.
 	ManagerDrains bool
+	// SkipsInterruptedDrains is true if Cluster API may not continue the [Observed.InterruptedDrains].
+	SkipsInterruptedDrains bool
 	// TakeOverPolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
 	TakeOverPolicyMissing bool
 	// Rejection is the error with which the API server would reject the pool's own size. Only the conditions depend on it.
@@ -63,7 +66,6 @@ func Observe(cluster *clusterv1.Cluster, p pool.Pool, machines []clusterv1.Machi
 	o.ManagerDrains = in.ManagerDrains
 	in.Paused = pause.Of(p) != nil
 	in.Reset = o.wasResetToDefault()
-	in.UnknownNodes = o.machineWithUnknownNode() != ""
 	o.Scheduled = sizing.Decide(in)
 	o.Target = o.Scheduled.Target
 	return o

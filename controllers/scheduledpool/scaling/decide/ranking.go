@@ -77,8 +77,8 @@ type rank int
 
 const (
 	marked rank = iota
-	draining
 	markedByOthers
+	draining
 	unusableAtRemoval
 	closing
 	notified
@@ -104,10 +104,10 @@ func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
 		return marked
-	case m.Stage == scaledown.Draining:
-		return draining
 	case metav1.HasAnnotation(m.Machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
 		return markedByOthers
+	case m.Stage == scaledown.Draining:
+		return draining
 	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
 	case m.Stage == scaledown.Closing:
@@ -126,8 +126,8 @@ func (m Member) rank(why purpose) rank {
 }
 
 // sortByRank puts the Machine to remove first at the front. Within a rank, it prefers the earliest grace period, the most
-// notices, the earliest announced drain, a cordon, and then the fewest Pods. A cordon has no rank of its own, because
-// the Node would then be chosen before it is known whether it is protected from a scale-down.
+// notices, the earliest announced drain, a cordon, the fewest Pods, and then the pool's deletion.order. A cordon has no
+// rank of its own, because the Node would then be chosen before it is known whether it is protected from a scale-down.
 func (o *Observed) sortByRank(members []Member, why purpose) {
 	o.readNodes(members)
 
@@ -139,8 +139,26 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
 			a.Drain.Compare(b.Drain),
 			cmp.Compare(a.worth(), b.worth()),
+			o.compareByDeletionOrder(a.Machine, b.Machine),
 		)
 	})
+}
+
+// compareByDeletionOrder puts first the Machine that Cluster API would delete first. With the order Random, it uses the name.
+func (o *Observed) compareByDeletionOrder(a, b *clusterv1.Machine) int {
+	deployment, isDeployment := o.Pool.Object.(*clusterv1.MachineDeployment)
+	if !isDeployment {
+		return 0
+	}
+
+	switch deployment.Spec.Deletion.Order {
+	case clusterv1.OldestMachineSetDeletionOrder:
+		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
+	case clusterv1.NewestMachineSetDeletionOrder:
+		return b.CreationTimestamp.Compare(a.CreationTimestamp.Time)
+	default:
+		return 0
+	}
 }
 
 // readNodes judges the Node of each member as the pool's status does. It reads the protection of a cordoned Node from that

@@ -26,11 +26,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -43,9 +43,10 @@ const lookupTimeout = 3 * time.Second
 // Lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
 // answer until the next lookup. A nil value gives only negative answers.
 type Lookups struct {
-	Live    client.Reader
-	Mapper  meta.RESTMapper
-	results memo.Cache[string, any]
+	Live       client.Reader
+	Mapper     meta.RESTMapper
+	ClusterAPI drain.ClusterAPI
+	results    memo.Cache[string, any]
 }
 
 func lookUp[T any](ctx context.Context, l *Lookups, subject string, read func() (T, error)) (result T) {
@@ -76,29 +77,11 @@ func (l *Lookups) object(ctx context.Context, namespace string, ref clusterv1.Co
 	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) { return l.read(ctx, key, ref) })
 }
 
-// controlPlaneType is what a control plane reports in status.externalManagedControlPlane.
-type controlPlaneType int
-
-const (
-	unreadable controlPlaneType = iota
-	unmanaged
-	externallyManaged
-)
-
-// controlPlaneType reads an initialized control plane. It does not reuse the result of [Lookups.object], which can be from
-// before the provider wrote its status.
-func (l *Lookups) controlPlaneType(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) controlPlaneType {
-	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
-	return lookUp(ctx, l, fmt.Sprint("the status of ", ref.Kind, " ", key), func() (controlPlaneType, error) {
-		controlPlane, err := l.read(ctx, key, ref)
-		switch {
-		case err != nil:
-			return unreadable, err
-		case util.IsExternalManagedControlPlane(&unstructured.Unstructured{Object: controlPlane}):
-			return externallyManaged, nil
-		default:
-			return unmanaged, nil
-		}
+// skipsDrains reports whether Cluster API is known to delete the Machines of a Cluster without a drain.
+func (l *Lookups) skipsDrains(ctx context.Context, cluster *clusterv1.Cluster) bool {
+	return lookUp(ctx, l, fmt.Sprint("the control plane of Cluster ", client.ObjectKeyFromObject(cluster)), func() (bool, error) {
+		drains, err := l.ClusterAPI.Drains(ctx, cluster)
+		return !drains && err == nil, err
 	})
 }
 

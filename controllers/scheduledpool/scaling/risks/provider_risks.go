@@ -69,31 +69,23 @@ func providerLimitRisk(o *decide.Observed, infrastructure map[string]any) string
 	return ""
 }
 
-// clusterDrainRisk warns if neither Cluster API nor the manager drains the Nodes of the pool, as for a MachinePool. A control
+// clusterDrainRisk warns if neither Cluster API nor the manager drains the Nodes of a MachinePool. A control
 // plane that is still starting or cannot be read causes no warning.
 func clusterDrainRisk(ctx context.Context, o *decide.Observed, l *Lookups) string {
 	const remedy = "use a MachineDeployment or ScheduledMachines, which the manager drains itself"
 	ref := o.Cluster.Spec.ControlPlaneRef
 	switch {
-	case o.ManagerDrains:
+	case !o.Pool.IsMachinePool():
 		return ""
 	case capi.HasNoControlPlane(o.Cluster):
 		return fmt.Sprintf("Cluster %s has no control plane, so Cluster API removes Machines without a drain, and never reports them as Ready: "+
 			"%s, or add a control plane that reports status.externalManagedControlPlane", o.Cluster.Name, remedy)
-	case ref.IsDefined() && RunsWithoutControlPlaneMachines(o.Cluster) && l.controlPlaneType(ctx, o.Cluster.Namespace, ref) == unmanaged:
+	case ref.IsDefined() && RunsWithoutControlPlaneMachines(o.Cluster) && l.skipsDrains(ctx, o.Cluster):
 		return fmt.Sprintf("%s %s has no Machines and does not report status.externalManagedControlPlane, so Cluster API removes Machines without a drain: "+
 			"%s, or ask its provider to report that field", ref.Kind, ref.Name, remedy)
 	default:
 		return ""
 	}
-}
-
-// MaySkipDrain reports whether Cluster API may delete the Machines of a Cluster without a drain. That includes a control
-// plane without Machines that cannot be read, because a second drain costs only time.
-func MaySkipDrain(ctx context.Context, cluster *clusterv1.Cluster, l *Lookups) bool {
-	ref := cluster.Spec.ControlPlaneRef
-	looksUpControlPlane := l != nil && ref.IsDefined() && RunsWithoutControlPlaneMachines(cluster)
-	return capi.HasNoControlPlane(cluster) || looksUpControlPlane && l.controlPlaneType(ctx, cluster.Namespace, ref) != externallyManaged
 }
 
 // RunsWithoutControlPlaneMachines reports whether a Cluster has an initialized control plane, but no Machines for it.

@@ -202,7 +202,7 @@ func predictOverdueDrain(objects inputs.Objects, terminating *clusterv1.Machine,
 	}
 
 	sm := objects.ScheduledMachine
-	terminating.Spec.Deletion = shutdown.WithTimeouts(terminating.Spec.Deletion, sm.Spec)
+	terminating.Spec.Deletion = shutdown.TimeoutsOf(sm.Spec).SetOn(terminating.Spec.Deletion)
 	stage, _ := shutdown.ForMachine(sm.Spec).At(shutdown.Progress{Machine: terminating}, now)
 	if overdueLosses[stage] == "" {
 		return unpauseEffect{}

@@ -1,0 +1,139 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+)
+
+const (
+	// controlPlaneTimeout limits the read of a control plane, so that a hanging conversion webhook does not block a worker.
+	controlPlaneTimeout = 3 * time.Second
+	// outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
+	// reports an outage only after about a minute, and can be the first to reconnect.
+	outageLag = 2 * time.Minute
+)
+
+// ClusterAPI reads from the management cluster whether Cluster API drains a Node.
+type ClusterAPI struct {
+	// Client reads through the manager's cache, and APIReader without it.
+	Client    client.Client
+	APIReader client.Reader
+}
+
+// Removal holds the facts about the removal of one Machine, or about the scale-down of a whole pool.
+type Removal struct {
+	Cluster  *clusterv1.Cluster
+	Machines []clusterv1.Machine
+	// OfMachinePool is true if a provider chooses the hosts, and InRollout if Cluster API chooses among several MachineSets.
+	OfMachinePool, InRollout bool
+	// HasPreDrainHook is true if another controller must act between the deletion and the drain.
+	HasPreDrainHook bool
+	// IsCutOff is true if the manager cannot reach the Cluster, although Cluster API can.
+	IsCutOff bool
+}
+
+// Turn specifies who drains the Nodes of a [Removal].
+type Turn int
+
+const (
+	// ByManager means that the manager drains the Nodes, and removes the Machines afterwards. That can be cancelled.
+	ByManager Turn = iota
+	// ByClusterAPI means that the Machines are removed now.
+	ByClusterAPI
+	// AfterNodeLookup is like ByClusterAPI, once Cluster API has found the Nodes. Until then, it would skip their drain.
+	AfterNodeLookup
+)
+
+// WhoDrains leaves a drain to Cluster API only if the manager cannot perform it. If Cluster API may skip that drain, the
+// manager still tries, except in a MachinePool.
+func (c ClusterAPI) WhoDrains(ctx context.Context, r Removal) Turn {
+	needsClusterAPI := r.OfMachinePool || r.InRollout || r.HasPreDrainHook || r.IsCutOff
+	isUnknown := func(m clusterv1.Machine) bool { return m.DeletionTimestamp.IsZero() && capi.IsNodeUnknown(&m) }
+	switch {
+	case !needsClusterAPI, !r.OfMachinePool && !c.IsKnownToDrain(ctx, r.Cluster):
+		return ByManager
+	case slices.ContainsFunc(r.Machines, isUnknown) && !capi.HasNoControlPlane(r.Cluster):
+		return AfterNodeLookup
+	default:
+		return ByClusterAPI
+	}
+}
+
+// IsKnownToDrain is like [ClusterAPI.Drains], but logs an error and returns false for it.
+func (c ClusterAPI) IsKnownToDrain(ctx context.Context, cluster *clusterv1.Cluster) bool {
+	drains, err := c.Drains(ctx, cluster)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Assuming that Cluster API neither drains nor deletes the Nodes of this Cluster", "error", err.Error())
+	}
+	return drains
+}
+
+// Drains reports whether Cluster API drains and deletes the Nodes of a Cluster that stays. It mirrors isDeleteNodeAllowed
+// in Cluster API's Machine controller.
+func (c ClusterAPI) Drains(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
+	machines, err := index.ListMachines(ctx, c.Client, client.ObjectKeyFromObject(cluster), client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	hasMachine := slices.ContainsFunc(machines, func(m clusterv1.Machine) bool { return m.DeletionTimestamp.IsZero() })
+	ref := cluster.Spec.ControlPlaneRef
+	if err != nil || hasMachine || !ref.IsDefined() {
+		return hasMachine, err
+	}
+
+	mapping, err := c.Client.RESTMapper().RESTMapping(ref.GroupKind())
+	if err != nil {
+		return false, err
+	}
+
+	ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
+	defer cancel()
+	controlPlane := &unstructured.Unstructured{}
+	controlPlane.SetGroupVersionKind(mapping.GroupVersionKind)
+	if err := c.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane); err != nil {
+		return false, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
+	}
+	return util.IsExternalManagedControlPlane(controlPlane), nil
+}
+
+// hasPreDrainHook ignores the hook of a Machine whose Node Cluster API has not linked, because it never runs that hook.
+func hasPreDrainHook(machine *clusterv1.Machine) bool {
+	return annotations.HasWithPrefix(clusterv1.PreDrainDeleteHookAnnotationPrefix, machine.Annotations) && !capi.HasNoNode(machine)
+}
+
+// isCutOff reports whether only the manager has failed to reach a Cluster since the given time. With hasTimedOut, it
+// needs no further proof, because the alternative is a deletion without any drain.
+func isCutOff(cluster *clusterv1.Cluster, failingSince, now time.Time, hasTimedOut bool) bool {
+	if failingSince.IsZero() || !conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition) {
+		return false
+	}
+
+	reachableSince := conditions.GetLastTransitionTime(cluster, clusterv1.ClusterRemoteConnectionProbeCondition).Time
+	return hasTimedOut || min(now.Sub(failingSince), now.Sub(reachableSince)) >= outageLag
+}

@@ -1,0 +1,112 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"context"
+	"errors"
+	"net/url"
+	"slices"
+	"time"
+
+	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	corev1helpers "k8s.io/component-helpers/scheduling/corev1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+)
+
+// unlistedPods is a failure to classify the Pods of a reachable cluster, such as an invalid MachineDrainRule.
+type unlistedPods struct{ error }
+
+// listWork returns the Pods for which the drain waits. The Pods that have come through the cordon are evicted only when
+// no other is left, because each eviction causes another one of them. onlyReturned is then true.
+func (v visit) listWork(ctx context.Context) (pods *capidrain.PodDeleteList, onlyReturned bool, err error) {
+	started := shutdown.DrainOf(v.machine).Started
+	anyReturned := false
+	pods, err = v.listPodsExcept(ctx, *v.helper, func(pod corev1.Pod) bool {
+		returned := hasReturned(&pod, started)
+		anyReturned = anyReturned || returned
+		return returned
+	})
+	if err != nil || !anyReturned || len(pods.Pods()) > 0 {
+		return pods, false, err
+	}
+
+	anyOther := false
+	pods, err = v.listPods(ctx, *v.helper)
+	if err == nil {
+		anyOther = slices.ContainsFunc(pods.Pods(), func(pod *corev1.Pod) bool { return !hasReturned(pod, started) })
+	}
+	return pods, !anyOther, err
+}
+
+// hasReturned reports whether a ReplicaSet has created a Pod during the drain that tolerates its cordon.
+func hasReturned(pod *corev1.Pod, drainStart time.Time) bool {
+	owner := metav1.GetControllerOf(pod)
+	isNew := !drainStart.IsZero() && !pod.CreationTimestamp.Time.Before(drainStart.Truncate(time.Second))
+	if !isNew || owner == nil || owner.Kind != "ReplicaSet" {
+		return false
+	}
+
+	cordon := &corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule}
+	return corev1helpers.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, cordon, false)
+}
+
+// listPods classifies the unfinished Pods of the Node.
+func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrain.PodDeleteList, error) {
+	return v.listPodsExcept(ctx, helper, func(corev1.Pod) bool { return false })
+}
+
+// listPodsExcept also omits the Pods that isIgnored matches. Before 1.15, Cluster API's package would wait forever for a
+// finished Pod with the behavior WaitCompleted.
+func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
+	helper.RemoteClient = podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool {
+		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed || isIgnored(pod)
+	}}
+	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
+	if err == nil || ctx.Err() != nil {
+		return pods, err
+	}
+
+	var transport *url.Error
+	var rejection apierrors.APIStatus
+	isFailedRequest := errors.As(err, &transport) || errors.As(err, &rejection)
+	if isFailedRequest {
+		return pods, err
+	}
+	return nil, unlistedPods{err}
+}
+
+// podFilter hides Pods from Cluster API's package.
+type podFilter struct {
+	client.Client
+	omits func(corev1.Pod) bool
+}
+
+func (c podFilter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	err := c.Client.List(ctx, list, options...)
+	if pods, isPods := list.(*corev1.PodList); isPods {
+		pods.Items = slices.DeleteFunc(pods.Items, c.omits)
+	}
+	return err
+}
