@@ -40,6 +40,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // The reconciler must check the filter itself, because an event for a Machine, Cluster or override enqueues the
@@ -84,7 +86,8 @@ func TestReconcileHonorsKillSwitchIfMetadataPatchIsRejected(t *testing.T) {
 		}
 		return c.Get(ctx, key, o, options...)
 	}})
-	r := WithoutManager(&Reconciler{Client: c, APIReader: live, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now())})
+	nodes := workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(cluster), fake.NewClientBuilder().Build())
+	r := WithoutManager(&Reconciler{Client: c, APIReader: live, Nodes: nodes, Recorder: events, Clock: clocktesting.NewFakePassiveClock(time.Now())})
 	request := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(sm)}
 	_, err := r.Reconcile(t.Context(), request) // It writes the condition Paused.
 	g.Expect(err).NotTo(HaveOccurred())

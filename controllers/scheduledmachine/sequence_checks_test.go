@@ -203,6 +203,7 @@ func (w *world) checkWrite(verb, kind string) {
 func (w *world) checkQuietState() {
 	w.checkNoSilentLoss()
 	w.checkNoFalseAlarm()
+	w.checkClosingCostsNoWindow()
 	if *property.BasicChecks {
 		return
 	}
@@ -241,10 +242,11 @@ func (w *world) checkWorkIsProtected() {
 	}
 	waited := time.Since(w.stopSeen)
 	w.require(waited >= duration(spec.GracefulShutdownTimeout) || w.isIdle(), guarantee, "the grace period lasted only %s", waited)
-	lookedUp := w.kind == withoutControlPlane || !w.isNodeUnknown() || time.Since(w.restored)+time.Second >= w.drainTimeout()
-	w.require(lookedUp, guarantee, "Cluster API has not found the Node, so it skips the drain")
+	awaitsLookup := w.hasHookToRun() && w.isNodeUnknown() && time.Since(w.restored)+time.Second < w.drainTimeout()
+	w.require(!awaitsLookup, guarantee, "Cluster API has not found the Node, so it skips the hook and the drain")
 	for _, skip := range []string{clusterv1.ExcludeNodeDrainingAnnotation, clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation} {
-		w.require(!metav1.HasAnnotation(m.ObjectMeta, skip), guarantee, "the Machine has the annotation %s", skip)
+		by, isSkipped := m.Annotations[skip]
+		w.require(!isSkipped || by == afterOwnDrain && !w.isLeftToClusterAPI(), guarantee, "the Machine has the annotation %s", skip)
 	}
 	w.require(spec.MachineTemplate == nil || metav1.HasAnnotation(m.ObjectMeta, hook), guarantee, "the Machine lacks its pre-drain hook")
 	w.require(drainTimeoutOf(m) == w.drainTimeout(), guarantee, "the Machine has a drain timeout of %s", drainTimeoutOf(m))
@@ -323,11 +325,8 @@ func (w *world) checkNotice() {
 func (w *world) checkItConverges() {
 	const guarantee = "It converges"
 	limit := duration(w.sm().Spec.GracefulShutdownTimeout)
-	if w.mayHaveUnknownNode() {
-		limit += w.drainTimeout()
-	}
 	overdue := w.wish() == shouldStopNow || exceeds(w.offSince, limit) || exceeds(w.idleSince, 3*time.Minute)
-	if w.kind == withoutControlPlane {
+	if !w.isLeftToClusterAPI() {
 		overdue = w.isDrainOverdue()
 	}
 	deleted := w.machine() == nil || w.isTerminating()

@@ -37,13 +37,22 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-// clusterKind determines who drains the Node: Cluster API, or else the manager.
+// clusterKind determines whether Cluster API would drain the Node.
 type clusterKind int
 
 const (
 	withControlPlane clusterKind = iota
 	withoutControlPlane
+	// withHook is like withControlPlane. The Machine starts with a pre-drain hook, so Cluster API drains its Node.
+	withHook
 )
+
+// hasHookToRun reports whether the Machine has a pre-drain hook in a Cluster in which Cluster API runs it.
+func (w *world) hasHookToRun() bool {
+	return w.kind != withoutControlPlane && w.machine() != nil && metav1.HasAnnotation(w.machine().ObjectMeta, hook)
+}
+
+func (w *world) isLeftToClusterAPI() bool { return w.hasHookToRun() && !w.mayHaveUnknownNode() }
 
 // controlPlaneClient lists a control plane Machine if the kind of Cluster has one. The fake server holds only one Machine.
 type controlPlaneClient struct {
@@ -57,7 +66,7 @@ func (c controlPlaneClient) List(ctx context.Context, list client.ObjectList, op
 		required, _ := option.(client.HasLabels)
 		return slices.Contains(required, clusterv1.MachineControlPlaneLabel)
 	})
-	if !isMachines || !selectsControlPlane || c.kind != withControlPlane {
+	if !isMachines || !selectsControlPlane || c.kind == withoutControlPlane {
 		return c.Client.List(ctx, list, options...)
 	}
 
@@ -68,7 +77,7 @@ func (c controlPlaneClient) List(ctx context.Context, list client.ObjectList, op
 func (w *world) reportMissingControlPlane() {
 	const machines = clusterv1.ClusterControlPlaneMachinesReadyCondition
 	cluster := get[clusterv1.Cluster](w.management)
-	if w.kind == withControlPlane || cluster == nil || conditions.Has(cluster, machines) {
+	if w.kind != withoutControlPlane || cluster == nil || conditions.Has(cluster, machines) {
 		return
 	}
 	edit(w.management, func(c *clusterv1.Cluster) {
@@ -140,6 +149,9 @@ const (
 )
 
 func (w *world) drainTimeout() time.Duration {
+	if override := get[v1alpha1.ScheduleOverride](w.management); w.overrideAt(time.Now()) != "" && override.Spec.NodeDrainTimeout != "" {
+		return duration(override.Spec.NodeDrainTimeout)
+	}
 	return cmp.Or(duration(cmp.Or(w.sm().Spec.NodeDrainTimeout, "0s")), noLimit)
 }
 
@@ -154,11 +166,12 @@ func drainTimeoutOf(m *clusterv1.Machine) time.Duration {
 	return cmp.Or(time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second, noLimit)
 }
 
-// needsMoreTime reports whether the drain must continue past nodeDrainTimeout, because a Pod is still terminating or
-// the Pods cannot be listed.
+// needsMoreTime reports whether the drain must continue past nodeDrainTimeout, because a Pod is still terminating,
+// the Pods cannot be listed, or a hook waits for Cluster API to find the Node.
 func (w *world) needsMoreTime() bool {
 	pod := get[corev1.Pod](w.workload)
-	return w.node() != nil && w.refusesPodList || pod != nil && pod.DeletionTimestamp != nil
+	awaitsLookup := w.hasHookToRun() && w.mayHaveUnknownNode()
+	return awaitsLookup || w.node() != nil && w.refusesPodList || pod != nil && pod.DeletionTimestamp != nil
 }
 
 // isDrainOverdue reports whether the manager should have ended the drain and deleted the Machine by now. It allows 10
@@ -177,12 +190,13 @@ func (w *world) checkEvictionIsDue() {
 	const guarantee = "Work is protected"
 	w.require(w.wish() == shouldStop || w.wish() == shouldStopNow, guarantee, "a Pod is evicted, but the Machine should %s", w.wish())
 	w.require(!w.isPaused() && !w.isMachinePaused(), guarantee, "a Pod is evicted during a pause")
+	w.require(!w.hasHookToRun(), guarantee, "a Pod is evicted before the pre-drain hook")
 	w.require(time.Since(w.leavingSeen) >= w.gracePeriod(), guarantee, "a Pod is evicted during the grace period")
 	w.require(w.node().Spec.Unschedulable, guarantee, "a Pod is evicted from a Node that accepts new Pods")
 }
 
 func (w *world) checkNodeWasDrained() {
-	if w.kind == withControlPlane || w.isReclaimed() {
+	if w.isLeftToClusterAPI() || w.isReclaimed() {
 		return
 	}
 	const guarantee = "Work is protected"
@@ -201,22 +215,41 @@ func (w *world) checkNodeWasDrained() {
 	w.require(w.budgetBlocks, guarantee, "the Pod was not evicted, although its budget allows that")
 }
 
+// checkClosingCostsNoWindow checks that a wanted Machine neither waits for the drain of the last closing nor keeps its
+// traces. The exceptions are the drains that only Cluster API can perform, and those after a reclaim.
+func (w *world) checkClosingCostsNoWindow() {
+	const guarantee = "A closing never costs the next window"
+	if w.wish() != shouldRun || !w.canAct() || w.machine() == nil || w.isMachinePaused() {
+		return
+	}
+
+	if w.isTerminating() {
+		w.require(!w.isDrainBlocked() || w.witness.isExceptionalRemoval, guarantee, "the Machine is terminating, and a budget blocks its drain")
+		return
+	}
+	w.require(w.node() == nil || w.isNodeUnknown() || !w.hasDrainCordon(), guarantee, "the Node keeps the cordon of a cancelled drain")
+	w.require(w.machine().Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != afterOwnDrain, guarantee, "the next drain would be skipped")
+}
+
+const afterOwnDrain = "5spot-drained"
+
 func (w *world) checkCordonEnds() {
-	stays := w.wish() == shouldRun || w.wish() == shouldStay
-	if stays && w.canAct() && w.node() != nil && w.isNodeManaged() {
+	if w.wish() == shouldStay && w.canAct() && w.node() != nil && w.isNodeManaged() {
 		w.require(!w.hasDrainCordon(), "It converges", "the Node keeps the cordon of a cancelled drain")
 	}
 }
 
-// runDrainExample runs steps at 00:50 in a Cluster without a control plane. The window closes at 01:00, a
+// runDrainExample runs steps at 00:50, in a Cluster with and in one without a control plane. The window closes at 01:00, a
 // PodDisruptionBudget protects the Pod, and the drain times out after 10 minutes.
 func runDrainExample(t *testing.T, steps func(Gomega, *world)) {
-	synctest.Test(t, func(t *testing.T) {
-		w := newWorldIn(withoutControlPlane, v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "0s", NodeDrainTimeout: "10m"})
-		w.budgetBlocks = true
-		w.run(50 * time.Minute)
-		steps(NewWithT(t), w)
-	})
+	for _, kind := range []clusterKind{withControlPlane, withoutControlPlane} {
+		synctest.Test(t, func(t *testing.T) {
+			w := newWorldIn(kind, v1alpha1.ScheduledMachineSpec{Schedule: everyOtherHour("even"), GracefulShutdownTimeout: "0s", NodeDrainTimeout: "10m"})
+			w.budgetBlocks = true
+			w.run(50 * time.Minute)
+			steps(NewWithT(t), w)
+		})
+	}
 }
 
 func (w *world) closeWindow() { w.run(10 * time.Minute) }
@@ -396,7 +429,7 @@ func TestReclaimEndsTheManagersDrain(t *testing.T) {
 		w.run(time.Minute)
 		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideReclaimed)
 		w.run(time.Second)
-		g.Expect(w.machine()).To(BeNil())
+		g.Expect(w.machine() == nil || w.isTerminating()).To(BeTrue())
 	})
 }
 
@@ -506,6 +539,52 @@ func TestIdleWaitEndsAtOnceOnlyIfTheHostHasNotJoined(t *testing.T) {
 				w.budgetBlocks = false
 				w.closeWindow()
 				g.Expect(w.machine() != nil).To(Equal(joins))
+			})
+		})
+	}
+}
+
+func TestStopWithADrainTimeoutGivesUpOnlyOneDrain(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "" })
+		w.closeWindow()
+		w.run(time.Second)
+		g.Expect(w.sm().Status.Verdict.Message).To(ContainSubstring("kubectl 5spot stop scheduledmachine/worker -n team --drain-timeout 1m"))
+
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped)
+		edit(w.management, func(o *v1alpha1.ScheduleOverride) { o.Spec.NodeDrainTimeout = "1m" })
+		w.run(58 * time.Second)
+		g.Expect(w.machine()).NotTo(BeNil())
+		w.run(2 * time.Second)
+		g.Expect(w.machine()).To(BeNil())
+		g.Expect(w.sm().Status.LastFailedWindow.Message).To(ContainSubstring("jobs/build"))
+
+		w.run(2*time.Hour + 30*time.Minute)
+		g.Expect(w.hasDrainCordon()).To(BeTrue(), "the next drain has no limit again")
+	})
+}
+
+func TestFailedDeletionLeavesNoSkipOnAMachineThatStays(t *testing.T) {
+	for name, keep := range map[string]func(*world){
+		"the window opens": func(w *world) { w.run(time.Hour) },
+		"the ScheduledMachine is deleted with --cascade=orphan": func(w *world) {
+			edit(w.management, func(sm *v1alpha1.ScheduledMachine) {
+				sm.DeletionTimestamp = new(metav1.Now())
+				sm.Finalizers = append(sm.Finalizers, metav1.FinalizerOrphanDependents)
+			})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				w.budgetBlocks, w.rejectsDeletions = false, true
+				w.closeWindow()
+				w.run(5 * time.Minute)
+				g.Expect(w.machine().Annotations).To(ContainElement(afterOwnDrain))
+
+				keep(w)
+				w.run(time.Minute)
+				g.Expect(w.machine().Annotations).NotTo(ContainElement(afterOwnDrain))
+				g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
 			})
 		})
 	}

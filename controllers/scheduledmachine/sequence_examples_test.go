@@ -135,8 +135,9 @@ func TestJobGetsTheWholeGracePeriodAfterAnOutageOfTheManager(t *testing.T) {
 				w.run(20*time.Minute - time.Second)
 				g.Expect(w.machine()).NotTo(BeNil())
 				g.Expect(w.hasTaint(v1alpha1.ClosingTaint)).To(BeTrue())
+				g.Expect(w.hasDrainCordon()).To(BeFalse())
 				w.run(2 * time.Second)
-				g.Expect(w.machine()).To(BeNil())
+				g.Expect(w.hasDrainCordon()).To(BeTrue())
 			})
 		})
 	}
@@ -150,7 +151,7 @@ func TestStoredGracePeriodContinuesDuringAnOutageOfTheManager(t *testing.T) {
 		w.run(30 * time.Minute)
 		w.startManager()
 		w.run(time.Second)
-		g.Expect(w.machine()).To(BeNil())
+		g.Expect(w.hasDrainCordon()).To(BeTrue())
 	})
 }
 
@@ -203,16 +204,14 @@ func TestRestoredHostIsReportedUntilTheNextWindowAdoptsIt(t *testing.T) {
 	}
 }
 
-func TestRestoredMachineWithoutAHostWaitsForTheDrainTimeoutIfClusterAPICannotTell(t *testing.T) {
+func TestRestoredMachineWithoutAHostIsDeletedAlthoughClusterAPICannotTell(t *testing.T) {
 	runExample(t, func(g Gomega, w *world) {
 		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "10m" })
 		w.disconnected = true
 		w.hostsFail = true
 		w.removeHost()
 		w.restore(managementKinds, 15*time.Minute)
-		w.run(9 * time.Minute)
-		g.Expect(w.machine()).NotTo(BeNil())
-		w.run(time.Minute)
+		w.run(time.Second)
 		g.Expect(w.machine()).To(BeNil())
 	})
 }

@@ -58,8 +58,10 @@ type witness struct {
 	wasOverdue bool
 	// sawBlockedDrain is true if the last drain was blocked while the manager ran, and nothing was paused since.
 	sawBlockedDrain bool
-	// isScheduledRemoval is true if the last Machine was deleted because its window had closed, or with a drain under killSwitch.
+	// isScheduledRemoval is true if the last Machine was deleted because its window had closed, or under killSwitch.
 	isScheduledRemoval bool
+	// isExceptionalRemoval is true if the last Machine was deleted before its drain, because of a hook or a reclaim.
+	isExceptionalRemoval bool
 	// leftVolume is true if the manager has deleted the last Machine although it could see an attached volume.
 	leftVolume bool
 }
@@ -170,7 +172,7 @@ func (w *world) watchOutage(t time.Time) {
 	if !seen.isBlind {
 		seen.loss = cmp.Or(seen.unseenLoss, seen.loss)
 	}
-	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval, leftVolume: seen.leftVolume}
+	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval, isExceptionalRemoval: seen.isExceptionalRemoval, leftVolume: seen.leftVolume}
 }
 
 // reportNodeHealth copies the readiness of the Node to its Machine, which Cluster API does only with a control plane.
@@ -216,8 +218,9 @@ func (w *world) finishDrain() {
 	isRunning := pod != nil && pod.DeletionTimestamp == nil
 	wasBlocked := drained.Status.Deletion != nil
 	w.allowDrainFailure(pod != nil && w.budgetBlocks || wasBlocked && (hasDrainTimedOut(drained) || !w.canAct())) // Cluster API evicts no Pod after the timeout.
-	isEvictedNow := w.kind == withControlPlane && !w.budgetBlocks && !w.isNodeUnknown()
-	isReclaimed := metav1.HasAnnotation(drained.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)
+	skippedBy, isSkipped := drained.Annotations[clusterv1.ExcludeNodeDrainingAnnotation]
+	isEvictedNow := w.kind != withoutControlPlane && !isSkipped && !w.budgetBlocks && !w.isNodeUnknown()
+	isReclaimed := isSkipped && skippedBy != afterOwnDrain
 	lost := loss{v1alpha1.DrainTimedOutReason, "a Pod was stopped without an eviction at " + time.Now().UTC().Format(time.TimeOnly)}
 	switch {
 	case w.witness.leftVolume && w.canAct() && !isReclaimed:
@@ -254,7 +257,7 @@ func (w *world) verdictAfter(d time.Duration) string {
 }
 
 func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
-	for name, kind := range map[string]clusterKind{"Cluster API drains": withControlPlane, "the manager drains": withoutControlPlane} {
+	for name, kind := range map[string]clusterKind{"Cluster API drains": withHook, "the manager drains": withControlPlane, "there is no control plane": withoutControlPlane} {
 		runLossExample(t, name, kind, func(g Gomega, w *world) {
 			w.budgetBlocks = true
 			g.Expect(w.verdictAfter(2 * time.Hour)).To(MatchRegexp("(?s)" + hasLostPods + "Pod jobs/build"))
@@ -269,13 +272,13 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextNode(t *testing.T) {
 }
 
 func TestDrainWithoutATimeoutKeepsItsHostAndReportsIt(t *testing.T) {
-	for name, kind := range map[string]clusterKind{"Cluster API drains": withControlPlane, "the manager drains": withoutControlPlane} {
+	for name, kind := range map[string]clusterKind{"Cluster API drains": withHook, "the manager drains": withControlPlane, "there is no control plane": withoutControlPlane} {
 		for _, timeout := range []string{"", "0s"} {
 			runLossExample(t, name+" with the timeout "+timeout, kind, func(g Gomega, w *world) {
 				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = timeout })
 				w.budgetBlocks = true
 				g.Expect(w.verdictAfter(109 * time.Minute)).To(HavePrefix("Progressing/ShuttingDown"))
-				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*set nodeDrainTimeout"))
+				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*--drain-timeout"))
 				g.Expect(get[corev1.Pod](w.workload)).To(HaveField("DeletionTimestamp", BeNil()))
 
 				w.budgetBlocks = false
@@ -286,8 +289,8 @@ func TestDrainWithoutATimeoutKeepsItsHostAndReportsIt(t *testing.T) {
 	}
 }
 
-func TestRestoredMachineWithoutATimeoutWaitsForItsNodeAndReportsIt(t *testing.T) {
-	runLossExample(t, "Cluster API is disconnected", withControlPlane, func(g Gomega, w *world) {
+func TestRestoredMachineWithAHookWaitsForItsNodeAndReportsIt(t *testing.T) {
+	runLossExample(t, "Cluster API is disconnected", withHook, func(g Gomega, w *world) {
 		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "" })
 		w.run(80 * time.Minute)
 		w.disconnected = true
@@ -297,7 +300,7 @@ func TestRestoredMachineWithoutATimeoutWaitsForItsNodeAndReportsIt(t *testing.T)
 		w.run(30 * time.Minute)
 		g.Expect(w.isTerminating()).To(BeFalse())
 		g.Expect(conditions.Get(w.sm(), v1alpha1.ReadyCondition)).To(And(
-			HaveField("Reason", v1alpha1.HostNotDeletedReason), HaveField("Message", ContainSubstring("has not found its Node"))))
+			HaveField("Reason", v1alpha1.HostNotDeletedReason), HaveField("Message", ContainSubstring("has not found the Node"))))
 
 		w.disconnected = false
 		w.run(5 * time.Minute)
@@ -306,7 +309,7 @@ func TestRestoredMachineWithoutATimeoutWaitsForItsNodeAndReportsIt(t *testing.T)
 }
 
 func TestLongerDrainTimeoutSavesAPodWhileTheScheduleIsDisabled(t *testing.T) {
-	runLossExample(t, "the Machine is terminating", withControlPlane, func(g Gomega, w *world) {
+	runLossExample(t, "the Machine is terminating", withHook, func(g Gomega, w *world) {
 		w.budgetBlocks = true
 		w.run(92 * time.Minute)
 		g.Expect(w.isTerminating()).To(BeTrue())
@@ -372,7 +375,7 @@ func TestLossOfAWindowIsAWarningUntilTheNextNode(t *testing.T) {
 			w.run(85 * time.Minute)
 		},
 	} {
-		runLossExample(t, want, withControlPlane, func(g Gomega, w *world) {
+		runLossExample(t, want, withHook, func(g Gomega, w *world) {
 			lose(w)
 			w.startManager()
 			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(want))

@@ -207,7 +207,7 @@ func TestHostThatJoinsDuringAPauseEndsAnEarlierFailure(t *testing.T) {
 }
 
 func TestPauseDuringADrainReportsTheLossAndNoMachine(t *testing.T) {
-	runLossExample(t, "the drain times out", withControlPlane, func(g Gomega, w *world) {
+	runLossExample(t, "the drain times out", withHook, func(g Gomega, w *world) {
 		w.budgetBlocks = true
 		w.run(91 * time.Minute)
 		w.toggleCommandPause()

@@ -52,8 +52,10 @@ var sequenceCount = 25
 // and -rapid.seed=0 for new ones.
 func TestSequences(t *testing.T) { checkSequences(t, withControlPlane, nil) }
 
-// In a Cluster without a control plane, the manager drains the Node.
+// In a Cluster without a control plane, the manager also drains a Machine that has a pre-drain hook.
 func TestSequencesWithoutAControlPlane(t *testing.T) { checkSequences(t, withoutControlPlane, nil) }
+
+func TestSequencesWithAPreDrainHook(t *testing.T) { checkSequences(t, withHook, nil) }
 
 func TestSequencesWithTemplatesFromAPool(t *testing.T) { checkSequences(t, withControlPlane, gpuPool) }
 
@@ -281,9 +283,7 @@ func (w *world) actorSteps() map[string]func(*rapid.T) {
 			}
 		},
 		"attach or detach a volume": func(*rapid.T) {
-			if w.kind == withoutControlPlane { // The simulated Cluster API does not wait for volumes.
-				w.toggleVolume()
-			}
+			w.toggleVolume()
 		},
 		"edit the declared taint": func(*rapid.T) {
 			if w.node() == nil || !w.hasTaint(declaredTaint) {

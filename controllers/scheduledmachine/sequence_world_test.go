@@ -136,6 +136,9 @@ func newWorldIn(kind clusterKind, spec v1alpha1.ScheduledMachineSpec) *world {
 		return &v1alpha1.EmbeddedObject{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind}
 	}
 	spec.ClusterName = clusterKey.Name
+	if kind == withHook {
+		spec.MachineTemplate = &v1alpha1.MachineTemplate{Annotations: map[string]string{hook: ""}}
+	}
 	w.followsPool = spec.TemplatesFrom != nil
 	if w.followsPool {
 		w.rotatePool()
@@ -188,7 +191,7 @@ func (w *world) startManager() {
 func (w *world) admit(verb, kind string) error {
 	if kind == "Machine" && verb == "delete" {
 		hasPod := get[corev1.Pod](w.workload) != nil
-		w.allowDrainFailure(w.mayHaveUnknownNode() || w.kind == withoutControlPlane && (hasPod || w.refusesPodList))
+		w.allowDrainFailure(w.hasHookToRun() && w.mayHaveUnknownNode() || !w.isLeftToClusterAPI() && (hasPod || w.refusesPodList))
 		if w.hasVolume() {
 			w.possibleFailures.add(v1alpha1.VolumeDetachTimedOutReason)
 		}
@@ -209,9 +212,9 @@ func (w *world) admit(verb, kind string) error {
 		w.log("  the manager %ss the Machine", verb)
 	}
 	if kind == "Machine" && verb == "delete" {
-		skipsDrain := w.kind == withControlPlane && w.isNodeUnknown() // killSwitch does not wait for Cluster API to find a restored Node.
-		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch && !skipsDrain
-		w.witness.leftVolume = w.hasVolume() && !w.isReclaimed() && !w.refusesPodList
+		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch
+		w.witness.isExceptionalRemoval = w.isLeftToClusterAPI() || w.isReclaimed()
+		w.witness.leftVolume = w.hasVolume() && !w.witness.isExceptionalRemoval && !w.refusesPodList && !w.hasHookToRun()
 	}
 	w.checkWrite(verb, kind)
 	return nil

@@ -68,12 +68,12 @@ type fixture struct {
 func newFixture() *fixture {
 	f := &fixture{
 		cluster: &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "prod"}},
-		machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "desk"}, Spec: clusterv1.MachineSpec{ProviderID: "host://1"}},
+		machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "desk"}, Spec: clusterv1.MachineSpec{ClusterName: "prod", ProviderID: "host://1"}},
 		node:    &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-1"}, Spec: corev1.NodeSpec{ProviderID: "host://1"}},
 		listErr: func(client.ObjectList) error { return nil },
 		evicted: map[string]*int64{},
 	}
-	shutdown.Drain{Started: time.Now()}.SetOn(&f.machine.ObjectMeta)
+	shutdown.Drain{Started: time.Now().Add(-time.Minute)}.SetOn(&f.machine.ObjectMeta)
 	return f
 }
 
@@ -108,7 +108,19 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 				return f.evictionErr
 			},
 		}).Build()
-	return &Drainer{APIReader: c, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
+	return &Drainer{ClusterAPI: ClusterAPI{Client: c, APIReader: c}, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
+}
+
+// request has no timeouts.
+func (f *fixture) request() Request {
+	return Request{Cluster: f.cluster, Machine: f.machine, Now: time.Now()}
+}
+
+// overdue returns a request whose drain timeout has expired, and whose wait for volumes has no limit.
+func (f *fixture) overdue() Request {
+	r := f.request()
+	r.Timeouts.Pods = 2 * time.Second
+	return r
 }
 
 func (f *fixture) loseNode() {
@@ -162,9 +174,9 @@ func TestDrainSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	labeled := pod("labeled")
 	labeled.Labels[clusterv1.PodDrainLabel] = "skip"
 
-	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	report := f.drainer(pod("web"), daemonPod(), static, labeled, pod("cache"), ruleThatSkips("cache")).Drain(t.Context(), f.request())
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": nil}))
-	g.Expect(report).To(And(HaveField("Done", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
+	g.Expect(report).To(And(HaveField("IsOver", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
 }
 
 func TestDrainEvictsTheOtherPodsIfABudgetAsksForARetry(t *testing.T) {
@@ -174,7 +186,7 @@ func TestDrainEvictsTheOtherPodsIfABudgetAsksForARetry(t *testing.T) {
 		f.uncomputedPod = "batch"
 		started := time.Now()
 
-		report := f.drainer(pod("batch"), pod("web-1"), pod("web-2")).Drain(t.Context(), f.cluster, f.machine, Skips{})
+		report := f.drainer(pod("batch"), pod("web-1"), pod("web-2")).Drain(t.Context(), f.request())
 		g.Expect(f.evicted).To(Equal(map[string]*int64{"web-1": nil, "web-2": nil}))
 		g.Expect(report.Obstacle).To(ContainSubstring("Pod jobs/batch: cannot evict pod as it would violate the pod's disruption budget"))
 		g.Expect(time.Since(started)).To(BeZero())
@@ -186,7 +198,7 @@ func TestDrainDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
 	f := newFixture()
 	f.loseNode()
 
-	report := f.drainer(pod("web"), terminating(pod("stuck"))).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	report := f.drainer(pod("web"), terminating(pod("stuck"))).Drain(t.Context(), f.request())
 	g.Expect(f.evicted).To(Equal(map[string]*int64{"web": new(int64(1))}))
 	g.Expect(report.Obstacle).NotTo(ContainSubstring("stuck"))
 }
@@ -194,7 +206,7 @@ func TestDrainDoesNotWaitForThePodsOfAnUnreachableNode(t *testing.T) {
 func TestDrainIsDoneIfAnUnreachableNodeHasOnlyEvictedPods(t *testing.T) {
 	f := newFixture()
 	f.loseNode()
-	NewWithT(t).Expect(f.drainer(terminating(pod("job"))).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
+	NewWithT(t).Expect(f.drainer(terminating(pod("job"))).Drain(t.Context(), f.request()).IsOver).To(BeTrue())
 }
 
 func TestDrainContinuesIfTheEvictedPodsOfAnUnreachableNodeCannotBeClassified(t *testing.T) {
@@ -204,27 +216,59 @@ func TestDrainContinuesIfTheEvictedPodsOfAnUnreachableNodeCannotBeClassified(t *
 	orphan := terminating(pod("orphan"))
 	orphan.Namespace = "deleted"
 
-	report := f.drainer(pod("web"), orphan).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	found, _ := f.drainer(pod("web"), orphan).examine(t.Context(), f.request())
 	g.Expect(f.evicted).To(HaveKey("web"))
-	g.Expect(report.Running.Names).To(ConsistOf("jobs/web"))
+	g.Expect(found.running.Names).To(ConsistOf("jobs/web"))
 }
 
 func TestDrainLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	f.node.Annotations = map[string]string{clusterv1.MachineAnnotation: "other"}
-	g.Expect(f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
+	g.Expect(f.drainer(pod("web")).Drain(t.Context(), f.request()).IsOver).To(BeTrue())
 	g.Expect(f.evicted).To(BeEmpty())
 }
 
-func TestDrainFindsNoNodeForAMachineWithoutAProviderID(t *testing.T) {
-	g := NewWithT(t)
-	f := newFixture()
-	f.machine.Spec.ProviderID = ""
-	f.node.Spec.ProviderID = ""
+func TestDrainFindsANodeWithoutAProviderIDByItsName(t *testing.T) {
+	created := metav1.NewTime(time.Now().Add(-time.Hour).Truncate(time.Second))
+	hasHostName := func(f *fixture) {
+		f.machine.Status.Addresses = clusterv1.MachineAddresses{{Type: clusterv1.MachineHostName, Address: "pc-1"}}
+	}
+	showsNoHost := func(f *fixture) { f.machine.Spec.ProviderID = "" }
+	isOlder := func(f *fixture) { f.node.CreationTimestamp.Time = created.Add(-time.Hour) }
+	becameReady := func(f *fixture) {
+		f.node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now()}}
+	}
 
-	g.Expect(f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{}).Done).To(BeTrue())
-	g.Expect(f.evicted).To(BeEmpty())
+	for name, row := range map[string]struct {
+		changes []func(*fixture)
+		drains  bool
+	}{
+		"the Machine has its name":                   {[]func(*fixture){func(f *fixture) { f.machine.Name = "pc-1" }}, true},
+		"the host has its name":                      {[]func(*fixture){hasHostName}, true},
+		"the Machine was recreated by a move":        {[]func(*fixture){hasHostName, isOlder}, true},
+		"the provider copies the ID from the Node":   {[]func(*fixture){hasHostName, showsNoHost}, true},
+		"a reused host has found its earlier Node":   {[]func(*fixture){hasHostName, showsNoHost, isOlder, becameReady}, true},
+		"an older Node, and a Machine with no host":  {[]func(*fixture){hasHostName, showsNoHost, isOlder}, false},
+		"it has another name":                        {nil, false},
+		"it has another name, and neither has an ID": {[]func(*fixture){showsNoHost}, false},
+		"it has the ID of another host":              {[]func(*fixture){hasHostName, func(f *fixture) { f.node.Spec.ProviderID = "host://2" }}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := newFixture()
+			f.machine.CreationTimestamp, f.node.CreationTimestamp = created, created
+			f.node.Spec.ProviderID = ""
+			for _, change := range row.changes {
+				change(f)
+			}
+
+			d := f.drainer(pod("web"))
+			g.Expect(d.MayHaveNode(f.machine)).To(Equal(row.drains || f.machine.Spec.ProviderID != ""))
+			g.Expect(d.Drain(t.Context(), f.request()).IsOver).To(Equal(!row.drains))
+			g.Expect(len(f.evicted) > 0).To(Equal(row.drains))
+		})
+	}
 }
 
 func TestFindsNoNodeIsFalseIfTheNodesCannotBeRead(t *testing.T) {
@@ -240,7 +284,7 @@ func TestFindsNoNodeIsFalseIfTheNodesCannotBeRead(t *testing.T) {
 func TestDrainNeedsNoPermissionForMachineDrainRules(t *testing.T) {
 	f := newFixture()
 	f.listErr = rejecting[*clusterv1.MachineDrainRuleList](errForbidden)
-	f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
+	f.drainer(pod("web")).Drain(t.Context(), f.request())
 	NewWithT(t).Expect(f.evicted).To(HaveKey("web"))
 }
 
@@ -254,9 +298,8 @@ func TestDrainReportsAFailedReadAndEvictsNothing(t *testing.T) {
 			g := NewWithT(t)
 			f := newFixture()
 			f.listErr = listErr
-			report := f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
-			g.Expect(report).To(And(HaveField("Done", false), HaveField("Postponed", false), HaveField("Obstacle", ContainSubstring(want))))
-			g.Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", true)))
+			report := f.drainer(pod("web")).Drain(t.Context(), f.overdue())
+			g.Expect(report).To(And(HaveField("IsOver", false), HaveField("Postponed", false), HaveField("Obstacle", ContainSubstring(want))))
 			g.Expect(f.evicted).To(BeEmpty())
 		})
 	}
@@ -272,8 +315,8 @@ func TestDrainSharesTheListOfNamespaces(t *testing.T) {
 		return nil
 	}
 	d := f.drainer(pod("web"))
-	d.Drain(t.Context(), f.cluster, f.machine, Skips{})
-	second := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+	d.Drain(t.Context(), f.request())
+	second := d.Drain(t.Context(), f.request())
 	g := NewWithT(t)
 	g.Expect(second.Obstacle).To(ContainSubstring("Pod jobs/web"))
 	g.Expect(lists).To(Equal(1))
@@ -288,18 +331,19 @@ func TestDrainKeepsTheSharedReadsOfTwoClustersApart(t *testing.T) {
 			g := NewWithT(t)
 			first := newFixture()
 			d := first.drainer(daemonPod())
-			g.Expect(d.Drain(t.Context(), first.cluster, first.machine, Skips{}).Done).To(BeTrue())
+			g.Expect(d.Drain(t.Context(), first.request()).IsOver).To(BeTrue())
 
 			// The second Cluster has a volume and one more Namespace, and lacks the DaemonSet.
 			second := newFixture()
 			second.cluster.ObjectMeta = other
+			second.machine.Namespace, second.machine.Spec.ClusterName = other.Namespace, other.Name
 			web := pod("web")
 			web.Namespace = "shop"
 			connected := second.drainer(daemonPod(), attachedTo("pc-1"), web, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "shop"}})
 			g.Expect(connected.APIReader.(client.Client).Delete(t.Context(), &appsv1.DaemonSet{ObjectMeta: inJobs("agent")})).To(Succeed())
 			d.Nodes = connected.Nodes
 
-			g.Expect(d.Drain(t.Context(), second.cluster, second.machine, Skips{}).Obstacle).To(ContainSubstring("Still attached: data"))
+			g.Expect(d.Drain(t.Context(), second.request()).Obstacle).To(ContainSubstring("Still attached: data"))
 			g.Expect(second.evicted).To(And(HaveKey("agent"), HaveKey("web")))
 		})
 	}
@@ -309,15 +353,20 @@ func TestDrainSkipsPodsOrVolumesOnRequest(t *testing.T) {
 	g := NewWithT(t)
 	f := newFixture()
 	d := f.drainer(pod("web"), attachedTo("pc-1"))
-	g.Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{Pods: true})).To(And(HaveField("PodsAreGone", true), HaveField("Obstacle", "Still attached: data")))
+	r := f.request()
+
+	r.Skips = Skips{Pods: true}
+	g.Expect(d.Drain(t.Context(), r)).To(And(HaveField("Progress.Ended", Not(BeZero())), HaveField("Obstacle", "Still attached: data")))
 	g.Expect(f.evicted).To(BeEmpty())
-	g.Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{Volumes: true})).To(And(HaveField("PodsAreGone", false), HaveField("VolumesAreDetached", true)))
+
+	r.Skips = Skips{Volumes: true}
+	g.Expect(d.Drain(t.Context(), r)).To(And(HaveField("Progress.Ended", BeZero()), HaveField("Obstacle", And(ContainSubstring("jobs/web"), Not(ContainSubstring("data"))))))
 }
 
 func TestDrainGivesNoMoreTimeToAPodThatOutlastsItsGracePeriod(t *testing.T) {
 	f := newFixture()
-	report := f.drainer(terminating(pod("stuck"))).Drain(t.Context(), f.cluster, f.machine, Skips{})
-	NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", false)))
+	report := f.drainer(terminating(pod("stuck"))).Drain(t.Context(), f.overdue())
+	NewWithT(t).Expect(report).To(And(HaveField("IsOver", true), HaveField("Loss.Failure.Message", ContainSubstring("jobs/stuck"))))
 }
 
 func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
@@ -333,8 +382,8 @@ func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
 		t.Run(message, func(t *testing.T) {
 			f := newFixture()
 			f.evictionErr = errors.New(message)
-			report := f.drainer(pod("web")).Drain(t.Context(), f.cluster, f.machine, Skips{})
-			NewWithT(t).Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", needsMoreTime)))
+			report := f.drainer(pod("web")).Drain(t.Context(), f.overdue())
+			NewWithT(t).Expect(report).To(And(HaveField("IsOver", !needsMoreTime), HaveField("IsRefused", !needsMoreTime)))
 		})
 	}
 }
@@ -351,16 +400,17 @@ func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
 		web.Spec.NodeName = "pc-2"
 		d := f.drainer(pod("database"), pod("job"), attachedTo("pc-1"), web, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-2"}})
 
-		d.Drain(t.Context(), f.cluster, f.machine, Skips{})
-		d.Drain(t.Context(), f.cluster, neighbor, Skips{})
+		d.Drain(t.Context(), f.request())
+		d.Drain(t.Context(), Request{Cluster: f.cluster, Machine: neighbor})
 		g.Expect(f.evicted).To(HaveKey("web"), "the neighbor is being drained")
 
-		last := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
-		g.Expect(last).To(And(HaveField("IsEvicting", true), HaveField("HasVolumes", true)))
+		last, _ := d.examine(t.Context(), f.request())
+		g.Expect(last.isEvicting).To(BeTrue())
+		g.Expect(last.hasVolumes).To(BeTrue())
 		g.Expect(f.evicted).To(HaveKey("job"), "the second attempt continues after the Pod that hangs")
 
-		remains := shutdown.Remains{Pods: !last.PodsAreGone, Report: last.Obstacle, WaitsEndedAt: time.Now()}
-		g.Expect(shutdown.LossOf(shutdown.Policy{}, f.machine, remains, last.Running.Names).Failure.Message).To(And(
+		last.isEvicting, last.volumesAreDetached = false, true
+		g.Expect(f.overdue().judge(last).Loss.Failure.Message).To(And(
 			ContainSubstring("Still running (2): jobs/database, jobs/job."),
 			MatchRegexp("Pod jobs/database: .*deadline exceeded"),
 			Not(ContainSubstring("unreachable")),
@@ -400,8 +450,8 @@ func TestDrainChecksTheVolumes(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture()
 			row.change(f)
-			report := f.drainer(row.objects...).Drain(t.Context(), f.cluster, f.machine, Skips{})
-			NewWithT(t).Expect(report).To(And(HaveField("Obstacle", row.want), HaveField("Done", row.want == "")))
+			report := f.drainer(row.objects...).Drain(t.Context(), f.request())
+			NewWithT(t).Expect(report).To(And(HaveField("Obstacle", row.want), HaveField("IsOver", row.want == "")))
 		})
 	}
 }

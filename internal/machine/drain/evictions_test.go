@@ -60,10 +60,10 @@ func TestDrainContinuesSlowEvictionsWhereTheLastAttemptEnded(t *testing.T) {
 		} {
 			clear(f.evicted)
 			started := time.Now()
-			report := d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+			report := d.Drain(t.Context(), f.overdue())
 			g.Expect(slices.Sorted(maps.Keys(f.evicted))).To(Equal(attempt.requested))
 			g.Expect(time.Since(started)).To(Equal(time.Duration(len(attempt.requested))*f.evictionDelay), "the requests are in series")
-			g.Expect(report).To(And(HaveField("PodsAreGone", false), HaveField("NeedsMoreTime()", attempt.needsMoreTime)))
+			g.Expect(report.IsOver).To(Equal(!attempt.needsMoreTime))
 		}
 	})
 }
@@ -73,11 +73,11 @@ func TestDrainIgnoresTheRefusalsOfAnEarlierDrain(t *testing.T) {
 		f := newFixture()
 		d := f.refuseSlowly()
 		for range 3 {
-			d.Drain(t.Context(), f.cluster, f.machine, Skips{})
+			d.Drain(t.Context(), f.request())
 		}
 
-		shutdown.Drain{Started: time.Now()}.SetOn(&f.machine.ObjectMeta)
-		NewWithT(t).Expect(d.Drain(t.Context(), f.cluster, f.machine, Skips{})).To(And(
-			HaveField("NeedsMoreTime()", true), HaveField("Obstacle", MatchRegexp("jobs/db-4: .*waits for its turn"))))
+		shutdown.Drain{Started: time.Now().Add(-time.Minute)}.SetOn(&f.machine.ObjectMeta)
+		NewWithT(t).Expect(d.Drain(t.Context(), f.overdue())).To(And(
+			HaveField("IsOver", false), HaveField("Obstacle", MatchRegexp("jobs/db-4: .*waits for its turn"))))
 	})
 }

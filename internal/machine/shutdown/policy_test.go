@@ -40,7 +40,7 @@ func TestWithTimeoutsLimitsOnlyTheWaitsThatTheUserLimits(t *testing.T) {
 		{"24h", "24h", 86400, 86400},
 	} {
 		spec := v1alpha1.ScheduledMachineSpec{NodeDrainTimeout: row.drain, NodeVolumeDetachTimeout: row.volumes}
-		NewWithT(t).Expect(WithTimeouts(clusterv1.MachineDeletionSpec{}, spec)).To(Equal(clusterv1.MachineDeletionSpec{
+		NewWithT(t).Expect(TimeoutsOf(spec).SetOn(clusterv1.MachineDeletionSpec{})).To(Equal(clusterv1.MachineDeletionSpec{
 			NodeDrainTimeoutSeconds: &row.drainSeconds, NodeVolumeDetachTimeoutSeconds: &row.volumeSeconds,
 		}), "%+v", row)
 	}

@@ -85,7 +85,7 @@ func TestLossOfListsAllPodsOfAFullNodeInTheEventAndCountsThoseThatTheStatusOmits
 		running = append(running, fmt.Sprintf("jobs/%095d", i))
 	}
 	m := terminating(clusterv1.MachineDeletingWaitingForVolumeDetachReason, new(int32(60))).Machine
-	loss := LossOf(Policy{}, m, Remains{Pods: true, Volumes: true, Report: "Still attached: data", WaitsEndedAt: noon}, running)
+	loss := LossOf(Policy{}.TimeoutsOf(m), m, Remains{Pods: true, Volumes: true, Report: "Still attached: data", WaitsEndedAt: noon}, running)
 
 	recorder := record.NewFakeRecorder(2)
 	loss.Emit(recorder, m)

@@ -126,7 +126,7 @@ func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
 			if hasChanged {
 				g.Expect(a.Client.Update(t.Context(), o.Machine.DeepCopy())).To(Succeed())
 			}
-			done := decide.Attempts{Drain: &drain.Report{Done: true}}
+			done := decide.Attempts{Drain: &drain.Report{IsOver: true}}
 
 			confirmed, _, err := a.attempt(t.Context(), o, decide.Step{Action: decide.DeleteMachine}, &done)
 			g.Expect(err).NotTo(HaveOccurred())

@@ -23,25 +23,24 @@ import (
 	. "github.com/onsi/gomega"
 	"k8s.io/client-go/tools/record"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-func TestDeleteMachineWarnsOnlyIfPodsOrVolumesRemain(t *testing.T) {
+func TestDeleteMachineEmitsTheLossOfItsDrainAndKeepsClusterAPIFromRepeatingIt(t *testing.T) {
+	lost := shutdown.NewLoss(Noon, "Pod db/postgres", v1alpha1.VolumeDetachTimedOutReason, v1alpha1.DrainTimedOutReason)
 	for name, row := range map[string]struct {
 		attempt drain.Report
 		want    []string
+		skips   bool
 	}{
-		"a Pod remains":              {drain.Report{VolumesAreDetached: true, Obstacle: "Pod jobs/build: cannot evict pod"}, []string{`^Warning DrainTimedOut The drain of Machine worker timed out.*Pod jobs/build`}},
-		"the cluster is unreachable": {drain.Report{Obstacle: "no answer"}, []string{`^Warning DrainTimedOut .*no answer`}},
-		"a volume remains":           {drain.Report{PodsAreGone: true, HasVolumes: true, Obstacle: "Still attached: data"}, []string{`^Warning VolumeDetachTimedOut .*Still attached: data`}},
-		"a Pod and its volume remain": {
-			drain.Report{HasVolumes: true, Obstacle: "Pod db/postgres: cannot evict pod"},
-			[]string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`},
-		},
-		"nothing remains": {drain.Report{Done: true, PodsAreGone: true, VolumesAreDetached: true}, nil},
+		"a Pod and its volume remain": {drain.Report{IsOver: true, Loss: lost}, []string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`}, true},
+		"nothing remains":             {drain.Report{IsOver: true}, nil, true},
+		"Cluster API drains":          {drain.Report{IsOver: true, IsLeftToClusterAPI: true}, nil, false},
+		"there was no attempt":        {drain.Report{}, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -50,7 +49,9 @@ func TestDeleteMachineWarnsOnlyIfPodsOrVolumesRemain(t *testing.T) {
 			a := actorWith(o.Machine)
 			a.Recorder = recorder
 
-			g.Expect(a.deleteMachine(t.Context(), o, "killSwitch is set", &row.attempt)).Error().NotTo(HaveOccurred())
+			after, err := a.deleteMachine(t.Context(), o, "killSwitch is set", row.attempt)
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(shutdown.SkipsAfterOwnDrain(after.Machine)).To(Equal(row.skips))
 			g.Expect(recorder.Events).To(Receive(HavePrefix("Normal MachineDeleted")))
 			for _, want := range row.want {
 				g.Expect(recorder.Events).To(Receive(MatchRegexp(want)))

@@ -36,7 +36,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -85,7 +84,6 @@ func TestDeleteLastNodeKeepsTheNodeOfAnOrphanedMachine(t *testing.T) {
 			}
 			isKept := true
 			a := actorWith()
-			a.Observer.Drainer = &drain.Drainer{}
 			a.DeletePredecessorNodes = func(context.Context, *v1alpha1.ScheduledMachine) error {
 				isKept = false
 				return nil

@@ -46,7 +46,7 @@ func newActor(cached client.Client, live client.Reader) *Actor {
 		DeletePredecessorNodes: func(context.Context, *v1alpha1.ScheduledMachine) error { return nil },
 		RecordInitialTaints:    func(context.Context, *v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine) {},
 
-		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &drain.Drainer{Nodes: nodes, APIReader: live}},
+		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &drain.Drainer{Nodes: nodes, ClusterAPI: drain.ClusterAPI{Client: cached, APIReader: live}}},
 		Client:   cached, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon),
 		StoreFailure: func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s },
 	}

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -96,70 +95,4 @@ func TestNextDefersADeletionThatCannotEnd(t *testing.T) {
 			g.Expect(Next(o, Attempts{}).Action).To(Equal(DeleteMachine))
 		})
 	}
-}
-
-func TestDeletionWaitsForTheNodeLookupUntilTheDrainTimeout(t *testing.T) {
-	restored := func(o *state.Snapshot) { o.Machine.Spec.ProviderID = "host://1" }
-	later := metav1.NewTime(Noon.Add(time.Hour))
-	deletedAnd := func(more Change) Change {
-		return func(o *state.Snapshot) {
-			o.Want = schedule.Gone
-			o.ScheduledMachine.DeletionTimestamp = &later
-			more(o)
-		}
-	}
-	reclaim := &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideReclaimed}}
-	for name, row := range map[string]struct {
-		change Change
-		waits  time.Duration
-	}{
-		"the Node is unknown": {func(*state.Snapshot) {}, 5 * time.Minute},
-		"the Node was found":  {func(o *state.Snapshot) { o.Machine.Status.NodeRef.Name = "node" }, 0},
-		"the Node was reported missing": {func(o *state.Snapshot) {
-			o.Machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineNodeReadyCondition, Message: "Waiting for a Node with spec.providerID host://1 to exist"}}
-		}, 0},
-		"killSwitch is set":              {func(o *state.Snapshot) { o.Want = schedule.Gone }, 0},
-		"the Machine was restored later": {func(o *state.Snapshot) { o.Machine.CreationTimestamp = later }, 65 * time.Minute},
-		"the Cluster was restored later": {func(o *state.Snapshot) { o.Cluster.CreationTimestamp = later }, 65 * time.Minute},
-		"the Cluster was unpaused later": {func(o *state.Snapshot) {
-			o.ScheduledMachine.Status.Conditions = []metav1.Condition{{Type: clusterv1.PausedCondition, Status: metav1.ConditionFalse, LastTransitionTime: later}}
-		}, 65 * time.Minute},
-		"the ScheduledMachine is deleted": {deletedAnd(func(*state.Snapshot) {}), 65 * time.Minute},
-		"it is deleted with killSwitch":   {deletedAnd(func(o *state.Snapshot) { o.ScheduledMachine.Spec.KillSwitch = true }), 0},
-		"it is deleted and reclaimed":     {deletedAnd(func(o *state.Snapshot) { o.Inputs.Override = reclaim }), 0},
-		"it is deleted with its Cluster":  {deletedAnd(func(o *state.Snapshot) { o.Cluster.DeletionTimestamp = &later }), 0},
-		"it is deleted after its Cluster": {deletedAnd(func(o *state.Snapshot) { o.Cluster = nil }), 0},
-	} {
-		t.Run(name, func(t *testing.T) {
-			g := NewWithT(t)
-			stepAfter := func(d time.Duration) Step {
-				o := NewSnapshot(schedule.Off, Running, GracePeriodExpired, ShutdownRecorded, restored, row.change, After(d))
-				o.Now = o.RealNow
-				return forRunning(o, Attempts{})
-			}
-			g.Expect(stepAfter(row.waits).Action).To(Equal(DeleteMachine))
-			if row.waits > 0 {
-				waiting := stepAfter(row.waits - time.Second)
-				g.Expect(waiting.Action).To(Equal(None))
-				g.Expect(waiting.Message).To(ContainSubstring("Cluster API has not found its Node yet"))
-				g.Expect(waiting.RequeueAt).To(Equal(Noon.Add(row.waits)))
-			}
-		})
-	}
-}
-
-func TestLossOfDeletionAdvisesALongerTimeoutOnlyAfterAWait(t *testing.T) {
-	g := NewWithT(t)
-	restored := func(o *state.Snapshot) {
-		o.Machine.Spec.ProviderID = "host://1"
-		o.Machine.Status.NodeRef.Name = ""
-	}
-
-	waited := NewSnapshot(schedule.Off, Running, GracePeriodExpired, ShutdownRecorded, restored, After(5*time.Minute))
-	waited.Now = waited.RealNow
-	g.Expect(LossOfDeletion(waited, nil).Failure.Message).To(HaveSuffix("increase spec.nodeDrainTimeout"))
-
-	unhealthy := NewSnapshot(schedule.Off, Unhealthy, ShutdownRecorded, restored)
-	g.Expect(forRunning(unhealthy, Attempts{}).Action).To(Equal(DeleteMachine))
-	g.Expect(LossOfDeletion(unhealthy, nil).Failure.Message).To(HaveSuffix("without a drain"))
 }

@@ -52,7 +52,7 @@ func TestNextWithShutdownWhenIdle(t *testing.T) {
 		withoutNodeRef("", "")(o)
 		conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
 	}
-	const deletes = "Waiting for Cluster API to drain and delete Machine worker"
+	const deletes = "Waiting for Cluster API to delete Machine worker"
 	const waits = "Machine worker will be deleted when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
 		name string

@@ -22,12 +22,11 @@ import (
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -36,36 +35,25 @@ func TestMustDrain(t *testing.T) {
 	reclaimSkips := Annotated(v1alpha1.EmergencyReclaimEvent, skips...)
 	unknownNode := func(o *state.Snapshot) { o.Machine.Spec.ProviderID = "host://1" }
 	deletingCluster := func(o *state.Snapshot) { o.Cluster.DeletionTimestamp = &metav1.Time{Time: Noon} }
-	withControlPlaneMachine := func(o *state.Snapshot) { o.Cluster.Name = "managed" }
-	controlPlane := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
-		Namespace: "team", Name: "control-plane",
-		Labels: map[string]string{clusterv1.ClusterNameLabel: "managed", clusterv1.MachineControlPlaneLabel: ""},
-	}}
 	for name, row := range map[string]struct {
 		o    state.Snapshot
 		want bool
 	}{
-		"the grace period has ended":          {NewSnapshot(schedule.Off, Running, Joined, GracePeriodExpired), true},
-		"the ScheduledMachine is deleted":     {NewSnapshot(schedule.Gone, Running, Joined, Deleted), true},
-		"a health check has marked it":        {NewSnapshot(schedule.On, Unhealthy, Joined), true},
-		"Cluster API has not found the Node":  {NewSnapshot(schedule.Off, Running, GracePeriodExpired, unknownNode, UncheckedNode), true},
-		"a restore is in progress":            {NewSnapshot(schedule.Off, Running, GracePeriodExpired, unknownNode), false},
-		"a reclaim has ended":                 {NewSnapshot(schedule.Gone, Running, Joined, reclaimSkips), true},
-		"the grace period is running":         {NewSnapshot(schedule.Off, Running, Joined), false},
-		"it has no host":                      {NewSnapshot(schedule.Gone, Provisioning), false},
-		"it is excluded from both steps":      {NewSnapshot(schedule.Gone, Running, Joined, Annotated("", skips...)), false},
-		"it is reclaimed during its deletion": {NewSnapshot(schedule.Gone, Running, Joined, Deleted, reclaimSkips), false},
-		"the Cluster is deleted":              {NewSnapshot(schedule.Gone, Running, Joined, Deleted, deletingCluster), false},
-		"there is a control plane Machine":    {NewSnapshot(schedule.Gone, Running, Joined, withControlPlaneMachine), false},
+		"the grace period has ended":            {NewSnapshot(schedule.Off, Running, Joined, GracePeriodExpired), true},
+		"the ScheduledMachine is deleted":       {NewSnapshot(schedule.Gone, Running, Joined, Deleted), true},
+		"a health check has marked it":          {NewSnapshot(schedule.On, Unhealthy, Joined), true},
+		"Cluster API has not found the Node":    {NewSnapshot(schedule.Off, Running, GracePeriodExpired, unknownNode, UncheckedNode), true},
+		"a restore is in progress":              {NewSnapshot(schedule.Off, Running, GracePeriodExpired, unknownNode), true},
+		"a reclaim has ended":                   {NewSnapshot(schedule.Gone, Running, Joined, reclaimSkips), true},
+		"the grace period is running":           {NewSnapshot(schedule.Off, Running, Joined), false},
+		"it has no host":                        {NewSnapshot(schedule.Gone, Provisioning), false},
+		"it is excluded from both steps":        {NewSnapshot(schedule.Gone, Running, Joined, Annotated("", skips...)), false},
+		"it is reclaimed during its deletion":   {NewSnapshot(schedule.Gone, Running, Joined, Deleted, reclaimSkips), false},
+		"the Cluster is deleted":                {NewSnapshot(schedule.Gone, Running, Joined, Deleted, deletingCluster), false},
+		"its deletion has failed after a drain": {NewSnapshot(schedule.Gone, Running, Joined, Annotated(shutdown.AfterOwnDrain, skips...)), true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			worker := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
-				Namespace: row.o.Cluster.Namespace, Name: "worker",
-				Labels: map[string]string{clusterv1.ClusterNameLabel: row.o.Cluster.Name},
-			}}
-			observer := newObserver(fake.NewClientBuilder().WithScheme(NewScheme()).WithObjects(controlPlane.DeepCopy(), worker).Build(), nil)
-			observer.Drainer = &drain.Drainer{}
-			NewWithT(t).Expect(observer.mustDrain(t.Context(), row.o)).To(Equal(row.want))
+			NewWithT(t).Expect(newObserver(nil, nil).mustDrain(row.o)).To(Equal(row.want))
 		})
 	}
 }

@@ -166,7 +166,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 		s.Host.IsBooting, s.ReadErr = o.isBooting(ctx, s)
 	}
 
-	// shutdownWhenIdle treats a host without a Node as idle. Without a control plane, only the manager can find that out.
+	// shutdownWhenIdle treats a host without a Node as idle.
 	s.Node.IsMissing = s.SearchesForNode() && o.Drainer.FindsNoNode(machine)
 	s.Node.NeedsDrain = o.mustDrain(s)
 	return s

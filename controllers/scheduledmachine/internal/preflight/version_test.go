@@ -51,12 +51,12 @@ func TestNewControlPlaneState(t *testing.T) {
 		spec, status string // These are the versions in the control plane object.
 		want         controlPlaneState
 	}{
-		"the Cluster reports two versions":           {cluster("", []clusterv1.StatusVersion{{Version: old}, {Version: next}}), "", "", controlPlaneState{old, next, false, false}},
-		"only the control plane reports the upgrade": {cluster("", nil), next, old, controlPlaneState{old, next, false, false}},
-		"the topology has a pending upgrade":         {cluster(next, nil), old, old, controlPlaneState{old, next, false, false}},
-		"one step of a chained upgrade is done":      {chained, next, next, controlPlaneState{next, next, false, false}},
-		"the control plane is not running yet":       {cluster("", nil), old, "", controlPlaneState{old, old, true, false}},
-		"only the topology has a version":            {cluster(old, nil), "", "", controlPlaneState{old, old, false, false}},
+		"the Cluster reports two versions":           {cluster("", []clusterv1.StatusVersion{{Version: old}, {Version: next}}), "", "", controlPlaneState{old, next, false}},
+		"only the control plane reports the upgrade": {cluster("", nil), next, old, controlPlaneState{old, next, false}},
+		"the topology has a pending upgrade":         {cluster(next, nil), old, old, controlPlaneState{old, next, false}},
+		"one step of a chained upgrade is done":      {chained, next, next, controlPlaneState{next, next, false}},
+		"the control plane is not running yet":       {cluster("", nil), old, "", controlPlaneState{old, old, true}},
+		"only the topology has a version":            {cluster(old, nil), "", "", controlPlaneState{old, old, false}},
 		"nothing reports a version":                  {&clusterv1.Cluster{}, "", "", controlPlaneState{}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -128,7 +128,7 @@ func TestDryRunAllWarnsIfTheDefaultVersionIsUnknown(t *testing.T) {
 
 func TestVersionProblem(t *testing.T) {
 	const kubeadm, talos = "KubeadmConfig", "TalosConfig"
-	stable, upgrading := controlPlaneState{"v1.36.3", "v1.36.3", false, false}, controlPlaneState{"v1.36.3", "v1.37.0", false, false}
+	stable, upgrading := controlPlaneState{"v1.36.3", "v1.36.3", false}, controlPlaneState{"v1.36.3", "v1.37.0", false}
 	for name, row := range map[string]struct {
 		kind, version string
 		controlPlane  controlPlaneState
@@ -137,7 +137,7 @@ func TestVersionProblem(t *testing.T) {
 		"another patch version":         {kubeadm, "1.36.9", stable, ""},
 		"no version":                    {kubeadm, "", stable, ""},
 		"an unknown control plane":      {kubeadm, "v1.20.0", controlPlaneState{}, ""},
-		"only the suffixes differ":      {talos, "v1.36.3", controlPlaneState{"v1.36.3-k0s.0", "v1.36.3+k0s.0", false, false}, ""},
+		"only the suffixes differ":      {talos, "v1.36.3", controlPlaneState{"v1.36.3-k0s.0", "v1.36.3+k0s.0", false}, ""},
 		"three minor versions older":    {talos, "v1.33.0", stable, ""},
 		"four minor versions older":     {talos, "v1.32.0", stable, "at most 3 minor versions older"},
 		"newer":                         {talos, "v1.37.0", stable, "must not be newer than the API server; change spec.version and the machine image together"},
@@ -146,7 +146,7 @@ func TestVersionProblem(t *testing.T) {
 		"an upgrade from this version":  {kubeadm, "v1.36.3", upgrading, "being upgraded from v1.36.3 to v1.37.0"},
 		"an upgrade to this version":    {kubeadm, "v1.37.0", upgrading, "being upgraded"},
 		"an upgrade that will not help": {kubeadm, "v1.38.0", upgrading, "must not be newer"},
-		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true, false}, ""},
+		"a new control plane":           {kubeadm, "", controlPlaneState{"v1.36.3", "v1.36.3", true}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, p := NewWithT(t), newSubject(func(o *Subject) {

@@ -37,14 +37,11 @@ func (s Snapshot) HasNoNode() bool {
 	return s.ScheduledMachine.Status.NodeRef == nil && capi.HasNoNode(s.Machine)
 }
 
-// SearchesForNode reports whether the idle wait needs the manager to find out if the host has joined. Without a control
-// plane, Cluster API never reports a missing Node.
+// SearchesForNode reports whether the idle wait needs the manager to find out if the host has joined. Cluster API reports
+// a missing Node only if it has a control plane and a connection.
 func (s Snapshot) SearchesForNode() bool {
 	isShuttingDown := s.Machine != nil && s.Want == schedule.Off
-	if !isShuttingDown || !s.ScheduledMachine.Spec.ShutdownWhenIdle {
-		return false
-	}
-	return capi.HasNoControlPlane(s.Cluster) && capi.IsNodeUnknown(s.Machine)
+	return isShuttingDown && s.ScheduledMachine.Spec.ShutdownWhenIdle && capi.IsNodeUnknown(s.Machine)
 }
 
 // DrainSkips returns the steps of a drain that the Machine is excluded from by Cluster API's annotations. The annotations
