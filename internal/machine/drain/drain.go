@@ -46,7 +46,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// PollInterval is the interval between two attempts. Pods and volumes are not watched.
+// PollInterval is the longest interval between two attempts. Pods and volumes are not watched.
 const PollInterval = 10 * time.Second
 
 // maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
@@ -152,7 +152,12 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 		return report
 	}
 
-	failingSince := d.roundOf(r.Machine).noteAttempt(result, r.Now)
+	memory := d.roundOf(r.Machine)
+	if result.Outcome == workload.Done && !report.IsOver {
+		report.RetryAfter = memory.nextDelay(len(found.running.Names), r.Now)
+	}
+
+	failingSince := memory.noteAttempt(result, r.Now)
 	removal.IsCutOff = isCutOff(r.Cluster, failingSince, r.Now, report.IsOver)
 	if removal.IsCutOff && d.WhoDrains(ctx, removal) == ByClusterAPI {
 		return leftToClusterAPI

@@ -49,6 +49,9 @@ type round struct {
 	isUnfinished bool
 	// failingSince is the time since which each attempt has failed to reach the Node, or zero.
 	failingSince time.Time
+	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
+	fewestPods   int
+	progressedAt time.Time
 }
 
 // podKey has the UID, because a StatefulSet reuses the name.
@@ -82,6 +85,15 @@ func (r *round) noteAttempt(result workload.Result, now time.Time) time.Time {
 		r.failingSince = time.Time{}
 	}
 	return r.failingSince
+}
+
+// nextDelay returns the delay before the next attempt. It starts at a second whenever a Pod has left, because most Pods
+// stop within seconds, and a budget then soon allows the next eviction.
+func (r *round) nextDelay(pods int, now time.Time) time.Duration {
+	if r.progressedAt.IsZero() || pods < r.fewestPods {
+		r.fewestPods, r.progressedAt = pods, now
+	}
+	return min(time.Second+now.Sub(r.progressedAt)/3, PollInterval)
 }
 
 // requestEvictions evicts the Pods that are next in the drain order, until the time of the attempt is over.

@@ -81,3 +81,20 @@ func TestDrainIgnoresTheRefusalsOfAnEarlierDrain(t *testing.T) {
 			HaveField("IsOver", false), HaveField("Obstacle", MatchRegexp("jobs/db-4: .*waits for its turn"))))
 	})
 }
+
+func TestDrainLooksAgainSoonOnlyWhilePodsAreLeaving(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	d := f.drainer(pod("web"), pod("database"))
+	r := f.request()
+	delayAfter := func(wait time.Duration) time.Duration {
+		r.Now = r.Now.Add(wait)
+		return d.Drain(t.Context(), r).RetryAfter
+	}
+
+	g.Expect(delayAfter(0)).To(Equal(time.Second))
+	g.Expect(delayAfter(6 * time.Second)).To(Equal(3 * time.Second))
+	g.Expect(delayAfter(time.Minute)).To(Equal(PollInterval))
+	g.Expect(d.Client.Delete(t.Context(), pod("web"))).To(Succeed())
+	g.Expect(delayAfter(PollInterval)).To(Equal(time.Second))
+}
