@@ -120,6 +120,19 @@ func (c PoolChange) KeptOnBy() (names []string) {
 	return names
 }
 
+// IsDraining reports whether the pool waits for the manager's drain before it shrinks.
+func (c PoolChange) IsDraining() bool { return c.decision.IsDraining() }
+
+// InactiveSchedule returns the name of a ScheduledPool of the pool that is off, or "".
+func (c PoolChange) InactiveSchedule() string {
+	for _, s := range c.decision.Target.Sources {
+		if s.Name != "" && s.State.Wants == schedule.Off {
+			return s.Name
+		}
+	}
+	return ""
+}
+
 func sizeOf(state sizing.State) v1alpha1.PoolSize {
 	size := v1alpha1.PoolSize{Replicas: &state.Replicas}
 	if bounds, valid := state.Bounds.Size(); valid {

@@ -21,6 +21,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -174,10 +175,18 @@ func (r Reader) ReplaceOverride(ctx context.Context, target client.Object, seen 
 	if err := controllerutil.SetOwnerReference(target, override, r.management.Scheme()); err != nil {
 		return nil, err
 	}
+
+	var validation client.FieldValidation
+	if spec.NodeDrainTimeout != "" { // An older CRD would drop the field, and store a plain stop.
+		validation = metav1.FieldValidationStrict
+	}
 	if override.ResourceVersion == "" {
-		err = r.management.Create(ctx, override)
+		err = r.management.Create(ctx, override, validation)
 	} else {
-		err = r.management.Update(ctx, override)
+		err = r.management.Update(ctx, override, validation)
+	}
+	if err != nil && strings.Contains(err.Error(), `unknown field "spec.nodeDrainTimeout"`) {
+		return nil, fmt.Errorf("the installed provider version does not support --drain-timeout, so nothing was changed: upgrade it with `clusterctl upgrade apply`: %w", err)
 	}
 	return override, r.wrapWriteError("ScheduleOverride", desired, err)
 }

@@ -66,9 +66,14 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
 			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +
-			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" + targetsHelp,
+			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" +
+			"With --drain-timeout, the drain ends after that time, counted from its start, and the remaining Pods stop with their\n" +
+			"host. The command names these Pods. Outside a window, it skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
 		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
+
+  # Show which Pods are lost if a blocked drain is given up
+  kubectl 5spot stop nightly --drain-timeout 1m --dry-run
 
   # Stop all ScheduledMachines and ScheduledPools of a Cluster for two days
   kubectl 5spot stop cluster/my-cluster --for 2d
@@ -100,6 +105,9 @@ func timedOverrideCommand(f cli.Factory, state v1alpha1.OverrideState, cmd *cobr
 		return err
 	})
 	cmd.Flags().StringVar(&o.reason, "reason", "", "Reason to record in the ScheduleOverride")
+	if state == v1alpha1.OverrideStopped {
+		cmd.Flags().Func("drain-timeout", "Limit of the drain as a `duration` from 1s to 24h. It replaces nodeDrainTimeout until the override expires", o.setDrainTimeout)
+	}
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		switch {
 		case o.until != "" && o.duration != 0:

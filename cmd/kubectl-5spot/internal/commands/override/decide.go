@@ -42,6 +42,8 @@ const (
 // excessStop is the default length of a stop for a pool that is off, but larger than scheduled.
 const excessStop = time.Hour
 
+var errNoWindowEnds = fmt.Errorf("the override has no default end time, because no current or future window of the schedule ends: %w", cli.ErrEndRequired)
+
 // overrideChange is what start, stop or resume does with one object.
 type overrideChange struct {
 	// override is the override that the object should have, or nil. If nothing changes, it is the same pointer as in
@@ -93,6 +95,8 @@ type overrideOptions struct {
 	state         v1alpha1.OverrideState
 	until, reason string
 	duration      time.Duration
+	// drainTimeout is zero without --drain-timeout.
+	drainTimeout time.Duration
 	// zones holds the time zones of all selected schedules, in which until is read.
 	zones scheduled.Zones
 }
@@ -100,7 +104,9 @@ type overrideOptions struct {
 func (o *overrideOptions) hasEnd() bool { return o.until != "" || o.duration != 0 }
 
 func (o *overrideOptions) overrideUntil(end time.Time) *v1alpha1.ScheduleOverride {
-	return &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{State: o.state, Until: metav1.NewTime(end), Reason: o.reason}}
+	return &v1alpha1.ScheduleOverride{Spec: v1alpha1.ScheduleOverrideSpec{
+		State: o.state, Until: metav1.NewTime(end), Reason: o.reason, NodeDrainTimeout: formatTimeout(o.drainTimeout),
+	}}
 }
 
 // decide implements start and stop.
@@ -109,10 +115,16 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 		if o.state == v1alpha1.OverrideStarted {
 			return overrideChange{}, errors.New(reclaimedMessage(target))
 		}
+		if o.drainTimeout > 0 {
+			return overrideChange{}, errors.New("the host was reclaimed, and the override of a reclaim cannot have a drain timeout: set spec.nodeDrainTimeout instead")
+		}
 		return keepReclaim(target), nil
 	}
 	if err := o.checkEffective(target, now); err != nil {
 		return overrideChange{}, err
+	}
+	if !o.hasEnd() && o.drainTimeout > 0 {
+		return o.decideDrainWithoutEnd(target, now)
 	}
 	if !o.hasEnd() {
 		return o.decideStopWithoutEnd(target, now)
@@ -148,12 +160,13 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) error {
 	result := target.PlanWith(o.overrideUntil(now.Add(time.Minute))).At(now)
 	disabled := result.Reason == v1alpha1.DisabledReason || result.Reason == v1alpha1.StoppedWhileDisabledReason
-	outlastsSwitch := o.state == v1alpha1.OverrideStopped && isSwitchedOff(result)
+	outlastsSwitch := o.state == v1alpha1.OverrideStopped && isSwitchedOff(result) && result.Reason != v1alpha1.DeletingReason
+	limitsDrain := o.drainTimeout > 0 && (result.Reason == v1alpha1.DeletingReason || disabled && target.isDeletingMachine())
 
 	switch {
 	case disabled && o.state == v1alpha1.OverrideStarted:
 		return fmt.Errorf("the override would have no effect: %s. For a schedule that is off unless started, replace enabled: false and any windows with onDemand: true", result.Message)
-	case !schedule.Overridden(result.Reason) && !outlastsSwitch:
+	case !schedule.Overridden(result.Reason) && !outlastsSwitch && !limitsDrain:
 		return fmt.Errorf("the override would have no effect: %s", result.Message)
 	case target.Paused:
 		return fmt.Errorf("the %s or its Cluster is paused, so an override would have no effect: unpause it first", target.Ref.Kind.Kind)
@@ -163,8 +176,9 @@ func (o *overrideOptions) checkEffective(target overrideTarget, now time.Time) e
 	return nil
 }
 
-// offSwitches describes the fields of a spec that keep the Machines off despite any override, by the reason of the state.
+// offSwitches describes the causes that keep the Machines off despite any override, by the reason of the state.
 var offSwitches = map[string]string{
+	v1alpha1.DeletingReason:             "the ScheduledMachine is being deleted",
 	v1alpha1.KillSwitchReason:           "spec.killSwitch is true",
 	v1alpha1.StoppedWhileDisabledReason: "the schedule is disabled",
 }
@@ -214,7 +228,7 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 		}
 		return unchanged, nil
 	case end.IsZero():
-		return overrideChange{}, fmt.Errorf("the override has no default end time, because no current or future window of the schedule ends: %w", cli.ErrEndRequired)
+		return overrideChange{}, errNoWindowEnds
 	}
 
 	change := o.replaceOverride(target, now, end, longDefaultOverride)
@@ -246,6 +260,9 @@ func (o *overrideOptions) replaceOverride(target overrideTarget, now, end time.T
 	}
 	if o.state == v1alpha1.OverrideStopped {
 		change.warnings = append(change.warnings, target.interruptedBookings(end, plan.Zone())...)
+	}
+	if end.Sub(now) < o.drainTimeout {
+		change.warnings = append(change.warnings, "the override expires "+plan.When(end)+", so the drain timeout applies only if the drain has begun early enough")
 	}
 	if missing := plan.At(now).Missing; missing != "" {
 		change.warnings = append(change.warnings, "the schedule cannot be followed after the override expires. "+missing)

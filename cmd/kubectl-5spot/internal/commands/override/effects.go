@@ -184,7 +184,7 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 		return []string{"The Machine is being deleted."}
 	case !exists:
 		return nil
-	case sm.Spec.KillSwitch:
+	case sm.Spec.KillSwitch || !sm.DeletionTimestamp.IsZero():
 		return []string{"The Machine is deleted without a grace period."}
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
 		return []string{situation.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}

@@ -71,6 +71,8 @@ type overrideRun struct {
 type objectChange struct {
 	target overrideTarget
 	change overrideChange
+	// givenUp describes the Pods that --drain-timeout puts at risk.
+	givenUp []string
 	// written is the result of [overrideRun.write].
 	written *v1alpha1.ScheduleOverride
 }
@@ -110,7 +112,7 @@ func (r *overrideRun) plan(ref selection.Ref) error {
 		return fmt.Errorf("%s: %w", r.label(target.Ref), err)
 	}
 
-	r.planned = append(r.planned, &objectChange{target: target, change: change})
+	r.planned = append(r.planned, &objectChange{target: target, change: change, givenUp: r.describeGivenUpPods(ctx, target, change.override)})
 	return nil
 }
 
@@ -162,7 +164,7 @@ func (r *overrideRun) report() {
 		label, effects := r.label(a.target.Ref), a.target.effectsOf(a.change, r.now)
 		r.goals = append(r.goals, effects.goals...)
 		fmt.Fprintf(r.messages, "%s: %s%s\n", label, printable.Text(a.change.summary), suffix)
-		for _, line := range slices.Concat(effects.details, a.change.details) {
+		for _, line := range slices.Concat(effects.details, a.change.details, a.givenUp) {
 			fmt.Fprintf(r.messages, "  %s\n", printable.Text(line))
 		}
 		for _, warning := range slices.Concat(effects.warnings, a.change.warnings) {
