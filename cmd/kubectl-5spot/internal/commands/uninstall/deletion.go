@@ -43,7 +43,7 @@ const giveUpAfter = 10 * time.Second
 func (r *run) deleteScheduledMachines(ctx context.Context) error {
 	err := r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
 	r.printLosses(ctx)
-	return err
+	return r.blameDrains(ctx, err)
 }
 
 // listLosses returns the Events about Pods and volumes that remained on a deleted host.

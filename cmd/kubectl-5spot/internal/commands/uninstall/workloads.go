@@ -139,7 +139,15 @@ func (c *Command) readNodes(ctx context.Context, w *workloadCluster) (err error)
 
 // machineOfNode returns the Machine of a Node in a Cluster, or nil.
 func (f *fleet) machineOfNode(cluster *clusterv1.Cluster, node *corev1.Node) *clusterv1.Machine {
-	return f.machines[client.ObjectKey{Namespace: cluster.Namespace, Name: node.Annotations[clusterv1.MachineAnnotation]}]
+	name, isLinked := node.Annotations[clusterv1.MachineAnnotation]
+	if !isLinked && node.Spec.ProviderID == "" { // The manager also drains a Node that only its name links to a Machine.
+		for _, machine := range f.sortedMachines() {
+			if clusterOf(machine) == clusterOf(cluster) && slices.Contains(capi.LikelyNodeNames(machine), node.Name) {
+				return machine
+			}
+		}
+	}
+	return f.machines[client.ObjectKey{Namespace: cluster.Namespace, Name: name}]
 }
 
 func (f *fleet) sortedClusters() []*clusterv1.Cluster {
