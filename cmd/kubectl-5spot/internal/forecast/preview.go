@@ -116,6 +116,16 @@ type Preview struct {
 	startEarly string
 	// gracePeriod is the parsed value of Grace.
 	gracePeriod time.Duration
+	// drainTimeout is the nodeDrainTimeout of a ScheduledMachine, or empty if its drain has no limit.
+	drainTimeout string
+}
+
+// DrainLimit describes how long the drain can delay the deletion of the created objects.
+func (p *Preview) DrainLimit() string {
+	if p.drainTimeout == "" {
+		return "The Node is drained first, with no time limit, so a Pod that cannot be evicted keeps the host running."
+	}
+	return "The Node is drained first, for at most " + p.drainTimeout + ". The Pods that remain then stop with the host."
 }
 
 // Deleted describes when the created objects are deleted, such as "5m after the window closes".
@@ -160,6 +170,9 @@ func New(objects inputs.Objects, readErr error, now time.Time, at string, weeks 
 	p := &Preview{
 		Kind: "ScheduledMachine", Name: sm.Name, Cluster: sm.Spec.ClusterName, Creates: createdObjects(sm), startEarly: sm.Spec.StartEarly,
 		Grace: cmp.Or(sm.Spec.GracefulShutdownTimeout, fmt.Sprintf("%.0fm", shutdown.DefaultTimeout.Minutes())), gracePeriod: shutdown.ForMachine(sm.Spec).GracePeriod, WhenIdle: sm.Spec.ShutdownWhenIdle,
+	}
+	if shutdown.TimeoutsOf(sm.Spec).Pods > 0 {
+		p.drainTimeout = sm.Spec.NodeDrainTimeout
 	}
 
 	err := p.addCalendar(schedule.Inputs{

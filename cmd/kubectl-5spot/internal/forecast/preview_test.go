@@ -225,3 +225,12 @@ func TestSharedShowsOnlyCalendar(t *testing.T) {
 	g.Expect(p.Notes).To(ConsistOf(HavePrefix("spec.enabled is false")))
 	g.Expect(p.On).To(HaveLen(5), "what it would do is shown all the same")
 }
+
+func TestPreviewShowsTheLimitOfTheDrain(t *testing.T) {
+	for timeout, want := range map[string]string{"": "with no time limit", "0s": "with no time limit", "10m": "for at most 10m."} {
+		sm := officeHours()
+		sm.Spec.NodeDrainTimeout = timeout
+		g := NewWithT(t)
+		g.Expect(previewed(g, sm, "", 1).DrainLimit()).To(ContainSubstring(want))
+	}
+}
