@@ -186,7 +186,7 @@ func (r *bookRun) requestsFor(ctx context.Context, cluster client.ObjectKey) (re
 
 	leaving := r.leavingMachines(ctx, cluster)
 	if len(leaving) > 0 {
-		warnings = append(warnings, fmt.Sprintf("these Machines of Cluster %s are already being drained or deleted, so a Booking cannot keep them: %s",
+		warnings = append(warnings, fmt.Sprintf("these Machines of Cluster %s are already being deleted, so a Booking cannot keep them: %s",
 			cluster.Name, status.JoinTruncated(leaving)))
 	}
 

@@ -267,7 +267,7 @@ func TestUnpauseListsAScheduledMachineWhoseDrainHasTimedOut(t *testing.T) {
 	f.Cluster("moving").Spec.Paused = new(true)
 	began := metav1.NewTime(f.Now.Add(-2 * time.Hour))
 	for _, row := range []struct{ cluster, name, timeout string }{
-		{"dev", "overdue", "1h"}, {"dev", "extended", "3h"}, {"dev", "unlimited", ""}, {"moving", "moved", "1h"},
+		{"dev", "overdue", "1h"}, {"dev", "extended", "3h"}, {"dev", "unlimited", ""}, {"moving", "moved", "1h"}, {"dev", "overridden", ""},
 	} {
 		sm := addMachineOf(f, f.Machine(row.cluster, row.name, environment.NeverOpen(), true), nil)
 		sm.Spec.NodeDrainTimeout = row.timeout
@@ -278,11 +278,18 @@ func TestUnpauseListsAScheduledMachineWhoseDrainHasTimedOut(t *testing.T) {
 		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(3600))
 		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: began}
 		m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: clusterv1.MachineDeletingDrainingNodeReason}}
+
+		if row.name == "overridden" {
+			stop := environment.Override(sm, v1alpha1.OverrideStopped, f.Now.Add(time.Hour))
+			stop.Spec.NodeDrainTimeout = "1m"
+			f.Objects = append(f.Objects, stop)
+		}
 	}
 	plugintest.LogInToFleet(t, f)
 
 	NewWithT(t).Expect(plugin.Execute(t, "unpause", "--all", "--dry-run")).To(And(
-		HavePrefix("Machines that the schedules will remove: 1. "),
+		HavePrefix("Machines that the schedules will remove: 2. "),
+		ContainSubstring("ScheduledMachine overridden of Cluster dev loses its Machine: its drain has timed out"),
 		ContainSubstring("ScheduledMachine overdue of Cluster dev loses its Machine: its drain has timed out")))
 }
 

@@ -17,6 +17,7 @@ limitations under the License.
 package pause
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -195,15 +196,17 @@ var overdueLosses = map[shutdown.Stage]string{
 }
 
 // predictOverdueDrain returns an effect without a message unless the terminating Machine of a ScheduledMachine has
-// exceeded a timeout in the spec. The manager copies these timeouts to the Machine when the pause ends.
+// exceeded a timeout in the spec or an override. The manager copies these timeouts to the Machine when the pause ends.
 func predictOverdueDrain(objects inputs.Objects, terminating *clusterv1.Machine, now time.Time) unpauseEffect {
 	if terminating == nil || isPaused(objects.Cluster) {
 		return unpauseEffect{}
 	}
 
 	sm := objects.ScheduledMachine
-	terminating.Spec.Deletion = shutdown.TimeoutsOf(sm.Spec).SetOn(terminating.Spec.Deletion)
-	stage, _ := shutdown.ForMachine(sm.Spec).At(shutdown.Progress{Machine: terminating}, now)
+	spec := sm.Spec
+	spec.NodeDrainTimeout = cmp.Or(schedule.OverrideInEffect(now, objects.Override, objects.SharedOverride).NodeDrainTimeout, spec.NodeDrainTimeout)
+	terminating.Spec.Deletion = shutdown.TimeoutsOf(spec).SetOn(terminating.Spec.Deletion)
+	stage, _ := shutdown.ForMachine(spec).At(shutdown.Progress{Machine: terminating}, now)
 	if overdueLosses[stage] == "" {
 		return unpauseEffect{}
 	}
