@@ -44,6 +44,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -69,6 +70,8 @@ type storedPool struct {
 	pool         *clusterv1.MachineDeployment
 	schedule     *v1alpha1.ScheduledPool
 	settlingTime time.Duration
+	// blocksDrains keeps the drains of the manager from succeeding.
+	blocksDrains bool
 }
 
 func readStored[T client.Object](t *testing.T, name string, o T) T {
@@ -92,8 +95,11 @@ func (s storedPool) sizeAt(now time.Time) string {
 		Client: s.Client, APIReader: s.Client, Nodes: workloadtest.UnknownNodes{},
 		Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), SettlingTime: s.settlingTime,
 	}
-	for range 5 { // Each write would trigger another reconcile.
+	for range 7 { // Each write would trigger another reconcile.
 		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+		if !s.blocksDrains {
+			g.Expect(fixtures.FinishDrains(s.t.Context(), s.Client)).To(Succeed())
+		}
 	}
 	g.Expect(s.Get(s.t.Context(), key, s.pool)).To(Succeed())
 	size := fmt.Sprint(*s.pool.Spec.Replicas)
@@ -187,6 +193,21 @@ func TestReconcilerEndsTheDrainOfAReleaseAtItsTimeout(t *testing.T) {
 				g.Expect(s.annotationsOf(draining)).To(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation))
 			})
 		})
+	}
+}
+
+// Earlier releases stored the wait for Cluster API's Node lookup, and whether the manager had to drain.
+func TestReconcilerContinuesAScaleDownWithTheDrainFieldsOfARelease(t *testing.T) {
+	for _, field := range []string{`"nodeLookup":{"since":"2026-12-30T04:52:18Z","until":"2026-12-30T05:02:18Z"}`, `"managerDrains":true`} {
+		g := NewWithT(t)
+		s, _ := loadRunningPool(t, "v0.1.4/closing")
+		graceEnd := at(3, 52, 18).Add(time.Hour)
+		g.Expect(s.Get(t.Context(), client.ObjectKeyFromObject(s.pool), s.pool)).To(Succeed())
+		s.pool.Annotations[sizing.SchedulesAnnotation] = "{" + field + "," + s.pool.Annotations[sizing.SchedulesAnnotation][1:]
+		g.Expect(s.Update(t.Context(), s.pool)).To(Succeed())
+
+		g.Expect(s.sizeAt(graceEnd.Add(-time.Second))).To(Equal("2"), "the stored grace period of a deleted schedule is still read")
+		g.Expect(s.sizeAt(graceEnd)).To(Equal("1"), field)
 	}
 }
 
@@ -330,6 +351,7 @@ func TestFailedWindowOfAReleaseStaysAWarningUntilThePoolHasItsNodes(t *testing.T
 func TestKnownHostOfAReleaseIsReportedIfItRegistersWithoutAMachine(t *testing.T) {
 	g := NewWithT(t)
 	s := loadPool(t, "v0.1.6/failed")
+	g.Expect(s.Create(t.Context(), fixtures.ControlPlaneMachine(s.pool.Namespace, s.pool.Spec.ClusterName))).To(Succeed())
 	known := slices.Clone(s.schedule.Status.KnownHosts)
 	g.Expect(s.statusAt(afternoon).KnownHosts).To(Equal(known), "a rollback needs these hosts")
 
@@ -393,6 +415,7 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	g.Expect(scaledown.ShutdownOf(machine)).To(And(
 		HaveField("Stage", scaledown.Draining), HaveField("Attempt.Message", ContainSubstring("disruption budget"))))
 	s := loadPool(t, "v0.1.16/draining", machine)
+	s.blocksDrains = true
 	g.Expect(pool.Of(s.pool).State().ManagerDrains()).To(BeTrue())
 	stored := maps.Clone(s.pool.Annotations)
 	stored[sizing.SavedReplicasAnnotation] = "1" // The release has saved no size for a schedule with both sizes.

@@ -40,7 +40,7 @@ import (
 type Progress struct {
 	// Hosts includes starting and terminating hosts.
 	Hosts int32
-	// ReadyNodes excludes the Nodes of terminating Machines, and those whose closing taint cannot be removed.
+	// ReadyNodes excludes the Nodes of terminating Machines, those that the manager is draining, and those whose closing taint cannot be removed.
 	ReadyNodes int32
 	// Shortfall explains why Nodes are missing. Blocked is true if Cluster API cannot create their Machines.
 	Shortfall string
@@ -139,9 +139,12 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 		}
 	}
 
+	kept := p.Replicas()
 	for i := range machines {
 		switch m, closing := &machines[i], scaledown.ShutdownOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
+		case closing.Stage == scaledown.Draining:
+			kept--
 		case closing.Stage == scaledown.Reopening && closing.Problem != "":
 			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
@@ -168,11 +171,11 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 	}
 	progress.DrainIsUnlimited = deletionTimeout == 0 && BlockedDrain(removed) != ""
 	progress.addManagersDrains(machines)
-	if progress.ReadyNodes < p.Replicas() {
+	if progress.ReadyNodes < kept {
 		if err := progress.findShortfall(ctx, c, p, machines); err != nil {
 			return Progress{}, err
 		}
-		progress.Shortfall = cmp.Or(progress.Shortfall, stillClosed, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, p.Replicas()))
+		progress.Shortfall = cmp.Or(progress.Shortfall, stillClosed, fmt.Sprintf("%d of %d Nodes are Ready", progress.ReadyNodes, kept))
 	}
 	return progress, nil
 }

@@ -76,15 +76,16 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, the Machines of all Clusters are reconciled.
 	WatchFilterValue string
+	// Drainer is set by SetupWithManager.
+	Drainer drain.Drainer
 
-	lists   shutdown.Lists
-	drainer drain.Drainer
+	lists shutdown.Lists
 }
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.drainer.Nodes = r.Nodes
-	r.drainer.ClusterAPI = drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
+	r.Drainer.Nodes = r.Nodes
+	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
 	ofCluster := index.MachinesOfCluster(r.Client, hasPendingStep)
 	r.Nodes.Requests = index.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).

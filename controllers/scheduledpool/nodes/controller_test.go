@@ -35,7 +35,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -83,7 +87,7 @@ func TestAdvanceCountsThePodsOfANodeThatClusterAPIHasNotLinked(t *testing.T) {
 // reconcilerWith returns a Reconciler that uses one fake client for the management and the workload cluster.
 func reconcilerWith(objects ...client.Object) *Reconciler {
 	scheme := runtime.NewScheme()
-	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme)))
+	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
 	// The fake client cannot select metadata by the fields of a spec.
 	listPodMetadata := func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
 		selector := (&client.ListOptions{}).ApplyOptions(options).FieldSelector
@@ -102,10 +106,14 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 	}
 	c := fake.NewClientBuilder().WithScheme(scheme).WithInterceptorFuncs(interceptor.Funcs{List: listPodMetadata}).
 		WithObjects(objects...).WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
+		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
-	return &Reconciler{
+	r := &Reconciler{
 		Client: c, APIReader: c, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, c), Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{},
 	}
+	r.Drainer.Nodes = r.Nodes
+	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: c, APIReader: c}
+	return r
 }
 
 func TestHasPendingStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {

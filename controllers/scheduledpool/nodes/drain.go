@@ -66,9 +66,9 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	}
 
 	report := drain.Report{IsOver: true, Progress: progress}
-	if r.drainer.MayHaveNode(machine) {
+	if r.Drainer.MayHaveNode(machine) {
 		timeouts := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine)
-		report = r.drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
+		report = r.Drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
 	}
 	if report.Postponed {
 		return workload.Result{Outcome: workload.Done, RetryAfter: report.RetryAfter}
@@ -119,7 +119,7 @@ func attemptOf(report drain.Report) scaledown.Attempt {
 // endFinishedDrain ends Cluster API's drain of a Node whose Pods have all finished. Before 1.15, Cluster API would keep
 // waiting for those with the behavior WaitCompleted.
 func (r *Reconciler) endFinishedDrain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (ctrl.Result, error) {
-	if !r.drainer.FindRunning(ctx, cluster, machine).AllHaveFinished {
+	if !r.Drainer.FindRunning(ctx, cluster, machine).AllHaveFinished {
 		return ctrl.Result{RequeueAfter: drain.PollInterval}, nil
 	}
 
@@ -141,8 +141,8 @@ func isDrainedByClusterAPI(machine *clusterv1.Machine) bool {
 // uncordon removes the cordon of a cancelled drain, and then its progress from desired.
 func (r *Reconciler) uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) workload.Result {
 	report := drain.Report{IsOver: true}
-	if r.drainer.MayHaveNode(machine) {
-		report = r.drainer.Uncordon(ctx, cluster, machine)
+	if r.Drainer.MayHaveNode(machine) {
+		report = r.Drainer.Uncordon(ctx, cluster, machine)
 	}
 	if report.IsOver {
 		shutdown.Drain{}.SetOn(desired)

@@ -18,47 +18,23 @@ package nodes
 
 import (
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
-
-func TestJudgeEndsADrainOnlyIfItIsDoneOrOutOfTime(t *testing.T) {
-	now := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
-	blocked := drain.Report{VolumesAreDetached: true, Obstacle: "Pod jobs/db"}
-	attached := drain.Report{PodsAreGone: true, HasVolumes: true, Obstacle: "disk"}
-	for name, row := range map[string]struct {
-		timeout time.Duration
-		ended   time.Time
-		report  drain.Report
-		isOver  bool
-		reason  string
-	}{
-		"the Node is empty":               {report: drain.Report{Done: true}, isOver: true},
-		"a Pod without a timeout":         {report: blocked},
-		"a Pod before the timeout":        {timeout: 2 * time.Hour, report: blocked},
-		"a Pod at the timeout":            {timeout: time.Hour, report: blocked, isOver: true, reason: v1alpha1.DrainTimedOutReason},
-		"a Pod that the user gives up":    {timeout: time.Second, report: blocked, isOver: true},
-		"a volume after the drain":        {timeout: time.Minute, report: attached},
-		"a volume without a timeout":      {ended: now.Add(-time.Hour), report: attached},
-		"a volume at its default timeout": {timeout: time.Minute, ended: now.Add(-30 * time.Minute), report: attached, isOver: true, reason: v1alpha1.VolumeDetachTimedOutReason},
-	} {
-		machine := &clusterv1.Machine{}
-		shutdown.Drain{Started: now.Add(-time.Hour), Ended: row.ended}.SetOn(&machine.ObjectMeta)
-		attempt, _ := judge(machine, scaledown.DrainLimit{Timeout: metav1.Duration{Duration: row.timeout}}, row.report, now)
-		NewWithT(t).Expect(attempt).To(And(
-			HaveField("IsOver", row.isOver), HaveField("LossReason", row.reason)), name)
-	}
-}
 
 func TestPerformStepDrainsANodeAndRemovesTheCordonIfTheMachineStays(t *testing.T) {
 	g := NewWithT(t)
@@ -68,8 +44,6 @@ func TestPerformStepDrainsANodeAndRemovesTheCordonIfTheMachineStays(t *testing.T
 	machine.Status.NodeRef.Name = "worker"
 	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "1"}}
 	r := reconcilerWith(node, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Spec: corev1.PodSpec{NodeName: node.Name}})
-	r.drainer.Nodes = r.Nodes
-	r.drainer.APIReader = r.APIReader
 	isCordonedAfterStep := func() bool {
 		desired := machine.ObjectMeta.DeepCopy()
 		r.performStep(t.Context(), cluster, machine, desired)
@@ -89,4 +63,113 @@ func TestPerformStepDrainsANodeAndRemovesTheCordonIfTheMachineStays(t *testing.T
 	g.Expect(isCordonedAfterStep()).To(BeFalse())
 	g.Expect(isCordonedAfterStep()).To(BeFalse())
 	g.Expect(machine.Annotations).To(BeEmpty())
+}
+
+// drainingPool is a pool whose only Machine is in the stage Draining. Its Node runs one Pod.
+type drainingPool struct {
+	t *testing.T
+	g Gomega
+	*Reconciler
+	md      *clusterv1.MachineDeployment
+	sp      *v1alpha1.ScheduledPool
+	machine *clusterv1.Machine
+	pod     *corev1.Pod
+}
+
+// newDrainingPool gives the Pod a finalizer, so that it stays after its eviction.
+func newDrainingPool(t *testing.T, change func(*drainingPool)) *drainingPool {
+	p := &drainingPool{
+		t: t, g: NewWithT(t), md: fixtures.NewFixture(1).MD, sp: fixtures.DayShift("hours"),
+		machine: &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: clusterv1.MachineSpec{ClusterName: "office", ProviderID: "host://a"}},
+		pod:     &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build", Finalizers: []string{"example.com/slow"}}, Spec: corev1.PodSpec{NodeName: "a"}},
+	}
+	p.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: p.md.Name}
+	p.machine.Status.NodeRef.Name = "a"
+	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&p.machine.ObjectMeta)
+	change(p)
+
+	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "office"}}
+	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
+	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
+	p.Reconciler = reconcilerWith(cluster, node, p.md, p.sp, p.machine, p.pod)
+	workloadtest.Connect(p.Nodes, client.ObjectKeyFromObject(cluster), p.Client)
+	return p
+}
+
+// reconcile makes two attempts, and reads the Machine and the Pod.
+func (p *drainingPool) reconcile() {
+	for range 2 {
+		p.g.Expect(p.Reconcile(p.t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(p.machine)})).Error().NotTo(HaveOccurred())
+	}
+	for _, o := range []client.Object{p.machine, p.pod} {
+		p.g.Expect(p.Client.Get(p.t.Context(), client.ObjectKeyFromObject(o), o)).To(Succeed())
+	}
+}
+
+func TestReconcileEvictsNoPodDuringAPauseAndRestartsTheTimeoutAfterwards(t *testing.T) {
+	type owner interface {
+		client.Object
+		conditions.Setter
+	}
+	for name, ownerOf := range map[string]func(*drainingPool) owner{
+		"the pool":        func(p *drainingPool) owner { return p.md },
+		"a ScheduledPool": func(p *drainingPool) owner { return p.sp },
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				p := newDrainingPool(t, func(p *drainingPool) {
+					shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
+					ownerOf(p).SetAnnotations(map[string]string{clusterv1.PausedAnnotation: ""})
+				})
+				time.Sleep(2 * time.Hour)
+				p.reconcile()
+				p.g.Expect(p.pod.DeletionTimestamp).To(BeNil())
+
+				ownerOf(p).SetAnnotations(nil)
+				conditions.Set(ownerOf(p), metav1.Condition{Type: clusterv1.PausedCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotPausedReason})
+				p.g.Expect(p.Client.Update(t.Context(), ownerOf(p))).To(Succeed())
+				p.reconcile()
+				p.g.Expect(p.pod.DeletionTimestamp).NotTo(BeNil())
+				p.g.Expect(shutdown.DrainOf(p.machine)).To(Satisfy(shutdown.Drain{Started: time.Now()}.Equal))
+			})
+		})
+	}
+}
+
+func TestReconcileStoresTheLossOfADrainAtItsTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		p := newDrainingPool(t, func(*drainingPool) {})
+		p.reconcile()
+		time.Sleep(time.Hour - time.Second)
+		p.reconcile()
+		p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(HaveField("IsOver", false))
+
+		time.Sleep(time.Second)
+		p.reconcile()
+		p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(And(
+			HaveField("IsOver", true), HaveField("LossReason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("jobs/build"))))
+	})
+}
+
+func TestReconcileEndsTheDrainOfClusterAPIWhenAllPodsHaveFinished(t *testing.T) {
+	for name, row := range map[string]struct {
+		phase          corev1.PodPhase
+		byOthers, ends bool
+	}{
+		"the Pod runs":                    {phase: corev1.PodRunning},
+		"the Pod has finished":            {phase: corev1.PodSucceeded, ends: true},
+		"no schedule removed the Machine": {phase: corev1.PodSucceeded, byOthers: true},
+	} {
+		p := newDrainingPool(t, func(p *drainingPool) {
+			p.pod.Status.Phase = row.phase
+			fixtures.SetDeleting(p.machine, clusterv1.MachineDeletingDrainingNodeReason, time.Minute)
+			if row.byOthers {
+				p.machine.Annotations = nil
+			}
+		})
+		p.reconcile()
+		p.g.Expect(metav1.HasAnnotation(p.machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation)).To(Equal(row.ends), name)
+		p.g.Expect(p.machine.Annotations).NotTo(HaveKey(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation), name)
+	}
 }

@@ -41,6 +41,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -194,7 +195,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime
 	removal := drain.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines)}
-	in.ManagerDrains = len(sources) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != drain.ByClusterAPI
+	in.ManagerDrains = len(sources) > 0 && scaledown.CountRemaining(machines) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != drain.ByClusterAPI
 	o := decide.Observe(cluster, p, machines, in)
 	o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0 && !r.clusterAPI().IsKnownToDrain(ctx, cluster)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.

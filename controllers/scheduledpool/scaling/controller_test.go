@@ -86,7 +86,13 @@ func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 		},
 	}).Build()}
 
-	_, err := withReaders(r).Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)})
+	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)}
+	g.Expect(withReaders(r).Reconcile(t.Context(), request)).Error().NotTo(HaveOccurred(), "the first reconcile only stores the scale-down")
+	for len(events.Events) > 0 {
+		<-events.Events
+	}
+
+	_, err := withReaders(r).Reconcile(t.Context(), request)
 
 	g.Expect(err).To(HaveOccurred())
 	g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(f.MD), f.MD)).To(Succeed())

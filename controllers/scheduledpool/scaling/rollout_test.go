@@ -133,8 +133,10 @@ func (f *rolloutFixture) sleep() {
 	f.Machines = nil
 	r := Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.Now)}
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)}
-	g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())
-	g.Expect(c.Get(f.t.Context(), request.NamespacedName, f.MD)).To(Succeed())
+	for i := 0; i < 5 && *f.MD.Spec.Replicas > 0; i++ {
+		g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())
+		g.Expect(errors.Join(FinishDrains(f.t.Context(), c), c.Get(f.t.Context(), request.NamespacedName, f.MD))).To(Succeed())
+	}
 	g.Expect(f.MD.Spec.Replicas).To(HaveValue(BeZero()))
 	f.check(0)
 }

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -114,7 +115,7 @@ func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
 func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T) {
 	g := NewWithT(t)
 	sp := officeHours()
-	c := withRunningPool(g, newCluster(), sp)
+	c := withRunningPool(g, newCluster(), sp, fixtures.ControlPlaneMachine(dev.Namespace, dev.Name))
 	restartWith := func(nodes ...corev1.Node) {
 		r := restarted(c, true)
 		r.ListNodes = func(client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }

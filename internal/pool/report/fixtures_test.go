@@ -61,6 +61,8 @@ type fixture struct {
 	// outage is the reason why the manager cannot connect to the workload cluster, or "".
 	outage      string
 	watchFilter string
+	// keepsNodes is true if Cluster API deletes no Node.
+	keepsNodes bool
 	// keptObserver, if set, is reused by all updates. Otherwise, each update behaves like the first one after a restart.
 	keptObserver *Observer
 
@@ -156,6 +158,8 @@ func (f *fixture) indexNodes(cluster client.ObjectKey) leftbehind.PoolIndex {
 	return leftbehind.IndexByPool(f.nodes, new(leftbehind.HostMemory).Of(cluster))
 }
 
+func (f *fixture) deletesNodes(context.Context, *clusterv1.Cluster) bool { return !f.keepsNodes }
+
 // client returns a client with copies of the objects.
 func (f *fixture) client() client.Client {
 	scheme := runtime.NewScheme()
@@ -176,7 +180,7 @@ func (f *fixture) update() string {
 	c := f.client()
 	seen, err := f.observer().Observe(context.Background(), c, f.sp, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
-	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes)).To(Succeed())
+	f.g.Expect(seen.FindNodesWithoutMachine(context.Background(), c, f.indexNodes, f.deletesNodes)).To(Succeed())
 	before := f.sp.DeepCopy()
 	seen.ExcludeUnschedulable(f.whyUnschedulable, f.readNode)
 	seen.ConfirmTaints(f.readNode)

@@ -28,8 +28,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 func readyNode(name, machineSet string) corev1.Node {
@@ -71,7 +69,7 @@ func TestFindNodesWithoutMachineSkipsPausedPools(t *testing.T) {
 				c := f.client()
 				seen, err := f.observer().Observe(t.Context(), c, f.sp, f.now)
 				f.g.Expect(err).NotTo(HaveOccurred())
-				f.g.Expect(seen.FindNodesWithoutMachine(t.Context(), c, f.indexNodes)).To(Succeed())
+				f.g.Expect(seen.FindNodesWithoutMachine(t.Context(), c, f.indexNodes, f.deletesNodes)).To(Succeed())
 				return seen
 			}
 			f.g.Expect(search().LeftBehind()).To(HaveLen(1))
@@ -97,34 +95,22 @@ func TestStatusWarnsAboutAStoppedNodeWithoutAProviderIDThatIsNotDeleted(t *testi
 }
 
 func TestStatusGivesAHostTimeToStopIfClusterAPILeavesItsNode(t *testing.T) {
-	for name, change := range map[string]func(*fixture){
-		"no control plane": func(f *fixture) {
-			setCondition(f.cluster, clusterv1.ClusterControlPlaneMachinesReadyCondition, metav1.ConditionTrue, clusterv1.ClusterControlPlaneMachinesReadyNoReplicasReason, "")
-		},
-		"a pool that the manager drains": func(f *fixture) { f.md.Annotations[sizing.SchedulesAnnotation] = `{"managerDrains":true}` },
-		"a control plane without Machines": func(f *fixture) {
-			setCondition(f.md, pool.ScheduleAtRiskCondition, metav1.ConditionTrue, pool.ProviderSkipsDrainReason, "no drain")
-		},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newFixture(t)
-			change(f)
-			f.keptObserver = &Observer{}
-			f.nodes = []corev1.Node{readyNode("first", "office-abcde")}
-			f.update()
-			f.now = f.now.Add(leftbehind.StopTime - time.Second)
-			f.nodes = append(f.nodes, readyNode("second", "office-abcde"))
-			f.update()
-			f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
-			f.g.Expect(f.verdict()).NotTo(HavePrefix("Problem"))
+	f := newFixture(t)
+	f.keepsNodes = true
+	f.keptObserver = &Observer{}
+	f.nodes = []corev1.Node{readyNode("first", "office-abcde")}
+	f.update()
+	f.now = f.now.Add(leftbehind.StopTime - time.Second)
+	f.nodes = append(f.nodes, readyNode("second", "office-abcde"))
+	f.update()
+	f.g.Expect(conditions.Has(f.sp, v1alpha1.NodeLeftBehindCondition)).To(BeFalse())
+	f.g.Expect(f.verdict()).NotTo(HavePrefix("Problem"))
 
-			f.now = f.now.Add(time.Second)
-			f.update()
-			f.g.Expect(conditions.GetMessage(f.sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("keep running: first. "))
+	f.now = f.now.Add(time.Second)
+	f.update()
+	f.g.Expect(conditions.GetMessage(f.sp, v1alpha1.NodeLeftBehindCondition)).To(ContainSubstring("keep running: first. "))
 
-			f.keptObserver = nil
-			f.update()
-			f.g.Expect(f.verdict()).To(Equal("Problem/NodeWithoutMachine"), "after a restart")
-		})
-	}
+	f.keptObserver = nil
+	f.update()
+	f.g.Expect(f.verdict()).To(Equal("Problem/NodeWithoutMachine"), "after a restart")
 }

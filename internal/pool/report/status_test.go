@@ -170,7 +170,7 @@ func TestStatusReportsABlockedDrainOfTheManagerAfterItsDeadline(t *testing.T) {
 	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
 
 	f.now = f.now.Add(outcome.ProgressDeadline)
-	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*Machine office-0: Pod default/db: cannot evict pod.* set nodeDrainTimeout"))
+	f.g.Expect(f.update()).To(MatchRegexp("^False/HostNotDeleted: .*Machine office-0: Pod default/db: cannot evict pod.* stop scheduledpool/office -n team --drain-timeout"))
 	f.g.Expect(f.warnings).To(ConsistOf(v1alpha1.HostNotDeletedReason))
 }
 

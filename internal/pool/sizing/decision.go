@@ -33,7 +33,7 @@ type Input struct {
 	ReadyNodes int32
 
 	PoolName string
-	// ManagerDrains is false if Cluster API drains the Nodes after the scale-down. Otherwise, surplus replicas then stay after their
+	// ManagerDrains is false if Cluster API drains the Nodes after the scale-down. Otherwise, surplus replicas stay after their
 	// grace period, until [Decision.WithoutIdleReplicas] reports that their Nodes are drained.
 	ManagerDrains bool
 	// StateLost is true if another user or controller has removed the stored state.

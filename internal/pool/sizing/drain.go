@@ -46,12 +46,13 @@ func (d Decision) ReplicasAfterDrain() int32 {
 	return d.afterEndedPeriods(d.runningPeriods(), d.Replicas, d.in.Now)
 }
 
-// PendingDrainLimit returns the limit for the drains that precede the running scale-down.
-func (d Decision) PendingDrainLimit() scaledown.DrainLimit {
+// PendingDrainLimit is like [State.DrainLimit] for a drain that precedes the running scale-down.
+func (d Decision) PendingDrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
+	remaining := d.Remaining()
 	if d.IsDraining() {
-		return d.WithRequestedTimeout(d.drainLimitFor(d.ReplicasAfterDrain()))
+		remaining = d.ReplicasAfterDrain()
 	}
-	return d.WithRequestedTimeout(d.drainLimitFor(d.Remaining()))
+	return d.WithRequestedTimeout(d.keptOrLatest(recorded, d.drainLimitFor(remaining), remaining == 0))
 }
 
 // WithRequestedTimeout returns the limit with the nodeDrainTimeout of an override, if one of the schedules has such an
@@ -105,13 +106,17 @@ func (s State) DrainLimitOf(m *clusterv1.Machine) scaledown.DrainLimit {
 // DrainLimit returns the limit for a removed Machine, given the one that is recorded on it, which may be nil. A Machine
 // keeps the limit of the scale-down that removed it. If that has none, a later scale-down to zero sets one.
 func (s State) DrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
+	return s.keptOrLatest(recorded, s.latestDrainLimit(), s.IsScaledToZero())
+}
+
+func (s State) keptOrLatest(recorded *scaledown.DrainLimit, latest scaledown.DrainLimit, removesAll bool) scaledown.DrainLimit {
 	if recorded == nil {
-		return s.latestDrainLimit()
+		return latest
 	}
 
 	limit := s.withEditedTimeout(*recorded)
-	if limit.Timeout.Duration == 0 && s.IsScaledToZero() {
-		return s.latestDrainLimit()
+	if limit.Timeout.Duration == 0 && removesAll {
+		return latest
 	}
 	return limit
 }

@@ -49,7 +49,7 @@ func (d Decision) KeepsNotices() bool {
 	if d.IsPaused() {
 		return d.IsFrozen()
 	}
-	return d.Obstacle != nil || d.IsSettling() || d.IsDraining()
+	return d.Obstacle != nil || d.IsSettling()
 }
 
 // withNotices adds the removals whose notice has begun, and the time at which the next taint is due.
@@ -57,9 +57,9 @@ func withNotices(d Decision) Decision {
 	if d.KeepsNotices() || len(d.Target.Notices()) == 0 {
 		return d
 	}
-	d.Removals, d.nextNotice = findRemovals(d, d.Replicas)
+	d.Removals, d.nextNotice = findRemovals(d, d.Replicas-d.UndrainedReplicas())
 	if d.Size().Bounds {
-		removals, next := findRemovals(d, d.Size().Max)
+		removals, next := findRemovals(d, d.Size().Max-d.UndrainedReplicas())
 		d.removalsAtMaximum = removals
 		d.nextNotice = instants.Earliest(d.nextNotice, next)
 	}
@@ -95,7 +95,7 @@ func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice ti
 // DescribeNotice describes the shutdown notice that has begun, or returns "".
 func (d Decision) DescribeNotice() string {
 	var parts []string
-	replicas := d.Replicas
+	replicas := d.Replicas - d.UndrainedReplicas()
 	for _, r := range d.Removals {
 		parts = append(parts, fmt.Sprintf("the pool shrinks from %d to %d at %s", replicas, r.Remaining, r.Drain.UTC().Format(time.RFC3339)))
 		replicas = r.Remaining

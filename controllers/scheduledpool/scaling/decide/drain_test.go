@@ -22,6 +22,8 @@ import (
 
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
@@ -140,6 +142,101 @@ func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.
 		reportAttempt(f, 0, row.attempt)
 		f.Machines[0].DeletionTimestamp = &metav1.Time{Time: f.Now}
 		o := f.Observe()
+		o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0
 		NewWithT(t).Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(row.want, name)
 	}
+}
+
+func TestLossOfADrainOutlastsTheNewMachinesOfARolloutUntilThePoolGrows(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(2)
+	failure := func() *metav1.Condition {
+		f.Settle()
+		o := f.Observe()
+		return o.Failure(decide.Next(o, f.Now), f.Now)
+	}
+	f.Settle()
+	conditions.Set(f.MD, metav1.Condition{
+		Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason, LastTransitionTime: metav1.NewTime(f.Now),
+	})
+
+	f.Now = f.Now.Add(time.Second)
+	f.Machines = nil
+	f.WithMachines("d", "e")
+	conditions.Set(&f.Machines[0], metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
+	g.Expect(failure()).NotTo(BeNil())
+	g.Expect(f.String()).To(Equal("2"))
+
+	f.Transition(schedule.On)
+	g.Expect(failure()).To(BeNil())
+}
+
+func TestNoDrainStartsWhileARolloutKeepsItsMachine(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(1)
+	Outdate(&f.Machines[2])
+	g.Expect(f.Settle()).To(Equal("3"))
+	g.Expect(f.Step().Condition.Message).To(ContainSubstring("Machines are kept during the rollout"))
+
+	f.Machines[2].Status.Conditions = nil
+	g.Expect(f.Settle()).To(Equal("3 a:Draining b:Draining"))
+}
+
+func TestManagerDrainsInTheDeletionOrderOfThePool(t *testing.T) {
+	for order, want := range map[clusterv1.MachineSetDeletionOrder]string{
+		clusterv1.RandomMachineSetDeletionOrder: "3 a:Draining",
+		clusterv1.OldestMachineSetDeletionOrder: "3 b:Draining",
+		clusterv1.NewestMachineSetDeletionOrder: "3 c:Draining",
+	} {
+		f := poolDrainedByManager(2)
+		f.MD.Spec.Deletion.Order = order
+		f.Machines[0].CreationTimestamp.Time = Noon.Add(-time.Minute)
+		f.Machines[1].CreationTimestamp.Time = Noon.Add(-time.Hour)
+		NewWithT(t).Expect(f.Settle()).To(Equal(want), string(order))
+	}
+}
+
+func TestManagerDrainsTheMachineThatAUserMarksInsteadOfItsOwnChoice(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(2)
+	g.Expect(f.Settle()).To(Equal("3 a:Draining"))
+	f.Machines[2].Annotations = map[string]string{clusterv1.DeleteMachineAnnotation: "yes"}
+	g.Expect(f.Settle()).To(Equal("3 a:Reopening c:Draining"))
+
+	f.Transition(schedule.On)
+	f.Settle()
+	g.Expect(f.Machines[2].Annotations).To(HaveKeyWithValue(clusterv1.DeleteMachineAnnotation, "yes"))
+}
+
+func TestClusterAPISkipsItsDrainOnlyAfterThatOfTheManager(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(0)
+	skipsOf := func(i int) []string {
+		all := f.Machines[i].Annotations
+		return []string{all[clusterv1.ExcludeNodeDrainingAnnotation], all[clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation]}
+	}
+	f.Machines[1].Annotations = map[string]string{clusterv1.ExcludeNodeDrainingAnnotation: "anna"}
+	f.Settle()
+	g.Expect(skipsOf(0)).To(HaveExactElements("", ""))
+
+	reportAttempt(f, 0, drained)
+	reportAttempt(f, 1, drained)
+	reportAttempt(f, 2, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
+	f.Step()
+	g.Expect(f.String()).To(Equal("3 a:Removing b:Removing c:Removing"))
+	g.Expect(skipsOf(0)).To(HaveExactElements(shutdown.AfterOwnDrain, shutdown.AfterOwnDrain))
+	g.Expect(skipsOf(1)).To(HaveExactElements("anna", shutdown.AfterOwnDrain))
+	g.Expect(skipsOf(2)).To(HaveExactElements("", ""))
+
+	f.Transition(schedule.On)
+	g.Expect(f.Settle()).To(Equal("3 a:Reopening b:Reopening c:Reopening"))
+	g.Expect(skipsOf(0)).To(HaveExactElements("", ""))
+	g.Expect(skipsOf(1)).To(HaveExactElements("anna", ""))
+}
+
+func TestPoolShrinksOnceForAllNodesThatAreEmptyAtTheirFirstAttempt(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(0)
+	f.Settle()
+	reportAttempt(f, 0, drained)
+	g.Expect(f.Settle()).To(Equal("3 a:Removing b:Draining c:Draining"))
+	reportAttempt(f, 1, drained)
+	g.Expect(f.Settle()).To(Equal("3 a:Removing b:Removing c:Draining"))
+	reportAttempt(f, 2, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	g.Expect(f.Step().Replicas).To(BeEquivalentTo(1))
 }

@@ -143,7 +143,7 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 			plan.unmarked--
 			plan.marking = plan.marking || m.Stage != scaledown.Removing
 		case o.ManagerDrains && needsDrain:
-			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit())}
+			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
 			plan.marking = plan.marking || m.awaitsFirstAttempt()
 		case !d.Policy().WhenIdle: // Its drain must wait.
 			continue

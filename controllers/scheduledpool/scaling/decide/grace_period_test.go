@@ -215,18 +215,6 @@ func TestProtectedNodeIsChosenLast(t *testing.T) {
 	}
 }
 
-func TestScaleDownNamesTheMachineWhoseNodeIsUnknown(t *testing.T) {
-	g := NewWithT(t)
-	f := NewFixture(1, Closed(nil, sizing.Exactly(0))).WithMachines("a")
-	f.Machines[0].Spec.ProviderID = "cloud://a"
-	f.Machines[0].Status = clusterv1.MachineStatus{}
-	g.Expect(f.Settle()).To(Equal("1"))
-	g.Expect(f.Step().Condition.Message).To(MatchRegexp("not found the Node of Machine a .* without a limit"))
-
-	f.MD.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
-	g.Expect(f.Step().Condition.Message).To(ContainSubstring("until 2026-12-17T12:10:00Z"))
-}
-
 func TestScaleDownRemovesAGatedNodeFirst(t *testing.T) {
 	f := NewFixture(3, Closed(nil, sizing.Exactly(2))).WithMachines("a", "b", "c")
 	for i, gated := range []metav1.ConditionStatus{"False", "Unknown", "True"} {

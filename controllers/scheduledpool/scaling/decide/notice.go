@@ -27,16 +27,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
-// withNotices gives the shutdown notice to the Machines that the coming scale-downs remove.
+// withNotices gives the shutdown notice to the Machines that the coming scale-downs remove. A Machine keeps its notice
+// during its drain, and all keep theirs while the drains cannot start.
 func (o *Observed) withNotices(d Step) Step {
-	if !d.KeepsNotices() {
+	isDraining := func(m Member) bool { return d.Shutdowns[m.Machine.Name].Stage == scaledown.Draining }
+	members := o.Members()
+	keepsAll := d.KeepsNotices() || d.IsDraining() && !slices.ContainsFunc(members, isDraining)
+	if !keepsAll {
 		d.Shutdowns = o.chooseNotified(d.Shutdowns, d.Removals)
-		return d
 	}
 
-	for _, m := range o.Members() {
+	for _, m := range members {
 		expired := d.Obstacle != nil && !m.Drain.After(o.Now) // The schedule was not repaired in time.
-		if len(m.Notices) > 0 && !expired {
+		if len(m.Notices) > 0 && !expired && (keepsAll || isDraining(m)) {
 			d.Shutdowns[m.Machine.Name] = withNotice(d.Shutdowns[m.Machine.Name], m.Drain, m.Notices)
 			d.NoticeExpiry = instants.Next(o.Now, d.NoticeExpiry, m.Drain)
 		}
@@ -65,7 +68,7 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 	for _, m := range o.Members() {
 		m.Stage = planned[m.Machine.Name].Stage
 		m.Since = planned[m.Machine.Name].Since
-		if m.Stage != scaledown.Removing {
+		if m.Stage != scaledown.Removing && m.Stage != scaledown.Draining {
 			members = append(members, m)
 		}
 	}

@@ -25,8 +25,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -58,6 +60,12 @@ func TestProviderRisks(t *testing.T) {
 	}
 }
 
+func asMachinePool(f *Fixture) *decide.Observed {
+	o := f.Observe()
+	o.Pool = pool.Of(&clusterv1.MachinePool{ObjectMeta: f.MD.ObjectMeta})
+	return o
+}
+
 func controlPlaneConditions(machinesReason string, initialized metav1.ConditionStatus) []metav1.Condition {
 	return []metav1.Condition{
 		{Type: clusterv1.ClusterControlPlaneMachinesReadyCondition, Status: metav1.ConditionTrue, Reason: machinesReason},
@@ -65,7 +73,7 @@ func controlPlaneConditions(machinesReason string, initialized metav1.ConditionS
 	}
 }
 
-func TestPoolIsAtRiskIfClusterAPISkipsTheDrainAndTheManagerDoesNotDrain(t *testing.T) {
+func TestOnlyAMachinePoolIsAtRiskIfClusterAPISkipsTheDrain(t *testing.T) {
 	const none, some, noWarning = clusterv1.NoReplicasReason, clusterv1.ReadyReason, "^$"
 	hosted := clusterv1.ContractVersionedObjectReference{APIGroup: "controlplane.cluster.x-k8s.io", Kind: "HostControlPlane", Name: "office"}
 	missing := hosted
@@ -92,10 +100,7 @@ func TestPoolIsAtRiskIfClusterAPISkipsTheDrainAndTheManagerDoesNotDrain(t *testi
 			controlPlane := objectOf(hosted)
 			controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": row.external}
 			g, l := NewWithT(t), lookupsOf(controlPlane)
-			g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(MatchRegexp(row.want))
-
-			f.ManagerDrains = MaySkipDrain(t.Context(), f.Cluster, l)
-			g.Expect(f.ManagerDrains).To(Equal(row.want != noWarning || row.ref == missing))
+			g.Expect(clusterDrainRisk(t.Context(), asMachinePool(f), l)).To(MatchRegexp(row.want))
 			g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(BeEmpty())
 		})
 	}
@@ -112,6 +117,7 @@ func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *test
 
 	controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": true}
 	l.Live = lookupsOf(controlPlane).Live
+	l.ClusterAPI.APIReader = l.Live
 	f.Cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
-	g.Expect(clusterDrainRisk(t.Context(), f.Observe(), l)).To(BeEmpty())
+	g.Expect(clusterDrainRisk(t.Context(), asMachinePool(f), l)).To(BeEmpty())
 }

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -126,7 +127,8 @@ func lookupsOf(o client.Object) *Lookups {
 	kind := o.GetObjectKind().GroupVersionKind()
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
 	mapper.Add(kind, meta.RESTScopeNamespace)
-	return &Lookups{Live: fake.NewClientBuilder().WithObjects(o).Build(), Mapper: mapper}
+	live := fake.NewClientBuilder().WithObjects(o).Build()
+	return &Lookups{Live: live, Mapper: mapper, ClusterAPI: drain.ClusterAPI{Client: NewClientBuilder().WithRESTMapper(mapper).Build(), APIReader: live}}
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {
