@@ -19,6 +19,9 @@ package sequences
 import (
 	"fmt"
 	"slices"
+	"strconv"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // The basic checks compare only two successive moments, and do not reconstruct the manager's state, such as the pool's
@@ -31,7 +34,7 @@ type change struct{ before, now Moment }
 // checkBasics returns the first violation of a basic check, with the steps that led to it.
 func (trace Trace) checkBasics() error {
 	for i := 1; i < len(trace); i++ {
-		for _, find := range []func(change) string{onlySchedulesShrinkThePool, usableNodesStay} {
+		for _, find := range []func(change) string{onlySchedulesShrinkThePool, usableNodesStay, closingNeverCostsTheNextWindow} {
 			if violation := find(change{trace[i-1], trace[i]}); violation != "" {
 				return fmt.Errorf("%s, after these steps:\n%s", violation, trace[:i+1])
 			}
@@ -42,12 +45,14 @@ func (trace Trace) checkBasics() error {
 
 func onlySchedulesShrinkThePool(c change) string {
 	switch w := c.now.wish(); {
-	case !c.shrank():
+	case w.frozen && c.now.askedForEviction:
+		return "the manager evicted a Pod while a schedule was paused or could not be evaluated"
+	case !c.beganRemoval():
 	case w.frozen:
 		return "the pool shrank while a schedule was paused or could not be evaluated"
 	case !w.scheduled:
 		return "the pool shrank without a schedule"
-	case c.now.Replicas < w.raisedTo, w.explicit && c.now.Replicas < w.size.Max:
+	case c.remaining() < w.raisedTo, w.explicit && c.remaining() < w.size.Max:
 		return "the pool shrank below a size that a schedule specifies"
 	}
 	return ""
@@ -74,25 +79,78 @@ func (c change) removed() (removed []machine) {
 
 func (c change) shrank() bool { return c.now.Replicas < c.startingReplicas() }
 
-// onlyScheduleRemoved reports whether the pool shrank while no user or rollout deleted Machines.
+// startedDrain reports whether the manager began a drain that has not ended at once.
+func (c change) startedDrain() bool {
+	return slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.draining && !c.before.machine(m.uid).draining })
+}
+
+// beganRemoval reports whether the manager lowered the replicas, or began a drain.
+func (c change) beganRemoval() bool { return c.shrank() || c.startedDrain() }
+
+// remaining returns the replicas to which the manager has begun to lower the pool.
+func (c change) remaining() int32 {
+	if c.startedDrain() {
+		return c.now.keptReplicas()
+	}
+	return c.now.Replicas
+}
+
+// chosen returns the Machines whose removal began with the action, by a drain or by their deletion.
+func (c change) chosen() []machine {
+	return slices.DeleteFunc(slices.Clone(c.before.machines), func(m machine) bool {
+		return !m.isKept() || c.now.machine(m.uid).isKept()
+	})
+}
+
+// isKept reports whether the Machine exists, and its removal has not begun.
+func (m machine) isKept() bool { return m.uid != "" && !m.terminating && !m.draining }
+
+// onlyScheduleRemoved reports whether a removal began while no user or rollout deleted Machines.
 func (c change) onlyScheduleRemoved() bool {
 	rollsOut := c.now.event == rollOut || slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.outdated })
-	return c.shrank() && !c.now.scale.Set && !rollsOut
+	return c.beganRemoval() && !c.now.scale.Set && !rollsOut
 }
 
 func usableNodesStay(c change) string {
-	chosen := slices.DeleteFunc(c.removed(), func(m machine) bool { return m.markedByOthers })
+	chosen := slices.DeleteFunc(c.chosen(), func(m machine) bool { return m.markedByOthers })
 	removedUsable := slices.ContainsFunc(chosen, func(m machine) bool { return m.ready })
-	keptFailed := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.failed && !m.terminating && !m.closed })
+	keptFailed := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.failed && m.isKept() && !m.closed })
 	if c.onlyScheduleRemoved() && removedUsable && keptFailed {
 		return "a usable Node was removed, and a failed one stays"
 	}
 	removedSchedulable := slices.ContainsFunc(chosen, func(m machine) bool { return m.ready && !m.cordoned })
-	keptCordoned := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.cordoned && !m.terminating && !m.closed })
+	keptCordoned := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.cordoned && m.isKept() && !m.closed })
 	hadChosen := slices.ContainsFunc(c.before.machines, func(m machine) bool { return m.closed || m.notified })
 	passedOverCordon := removedSchedulable && keptCordoned && !hadChosen
 	if c.onlyScheduleRemoved() && passedOverCordon {
 		return "a usable Node was removed, and a cordoned one stays"
+	}
+	return ""
+}
+
+// closingNeverCostsTheNextWindow checks that no earlier removal holds a replica that the schedules want, by a cordon or
+// as a terminating Machine. Only Cluster API's drains after a rollout or another's deletion may do so.
+func closingNeverCostsTheNextWindow(c change) string {
+	w := c.now.wish()
+	if w.frozen || !w.scheduled || c.now.Scheduled == sizing.SettlingReason {
+		return ""
+	}
+
+	wanted := w.size.Min
+	saved, err := strconv.ParseInt(c.before.Annotations[sizing.SavedReplicasAnnotation], 10, 32)
+	if wakes := w.own && c.before.wish().ceiling.Set; wakes && err == nil {
+		wanted = max(wanted, int32(saved))
+	}
+
+	available := max(c.now.Hosts, c.now.Replicas)
+	for _, m := range c.now.machines {
+		isHeld := m.terminating || m.draining || m.cordonedByDrain
+		if isHeld && !m.leftToClusterAPI {
+			available--
+		}
+	}
+	if available < min(wanted, c.now.Replicas) {
+		return "an earlier removal keeps a Node from the open window"
 	}
 	return ""
 }

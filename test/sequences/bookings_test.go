@@ -40,6 +40,7 @@ func TestPoolRunsUntilTheLastBookingEnds(t *testing.T) {
 func TestEndOfABookingHasTheDrainTimeoutOfTheBookedScheduleAfterARestore(t *testing.T) {
 	s := settled(1, Size{}, sized(inTheEvening, exactly(4)), spec{hours: byDay, inside: exactly(1), outside: exactly(1)})
 	s.scale(3)
+	s.toggleBudget()
 	s.book(0, 13*time.Hour, time.Hour)
 	s.restoreOldBackup(func() { s.waitUntil("23:00:00") }, 6*time.Hour)
 	expectSizes(t, s, "13:00:00 3", "02:00:00 4", "03:10:00 1")

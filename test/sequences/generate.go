@@ -56,6 +56,9 @@ func generate(t *rapid.T, forModel bool) generator {
 	g := generator{newSequence(rapid.Int32Range(1, 3).Draw(t, "replicas"), anyBounds.Draw(t, "bounds")), forModel}
 	g.lazyStatus = forModel
 	g.apply(write{0, g.spec(t, 0)})
+	if forModel && sometimes.Draw(t, "blocked drains") {
+		g.toggleBudget()
+	}
 	steps := map[string]func(*rapid.T){
 		"change the schedules": g.changeSchedules,
 		"try a change":         g.tryChange,
@@ -266,9 +269,7 @@ func (g generator) disturb(t *rapid.T) {
 			func() { g.do("start a rollout").event = rollOut },
 			func() { g.do("fail the manager's next write").event = failWrite },
 			func() { g.do("serve the manager a stale pool").event = readStale },
-			func() {
-				g.toggle("block drains with a disruption budget", "allow drains", func(s *Setup) *bool { return &s.drainsBlocked })
-			},
+			g.toggleBudget,
 			func() {
 				g.toggle("keep new hosts from booting", "let hosts boot", func(s *Setup) *bool { return &s.noBoots })
 			},

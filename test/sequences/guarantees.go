@@ -72,7 +72,7 @@ func (h *history) allows(w wish, replicas int32) bool {
 }
 
 func noAccidentalRemoval(h *history) string {
-	from, to := h.startingReplicas(), h.now.Replicas
+	from, to := h.startingReplicas(), h.remaining()
 	lost := len(slices.DeleteFunc(h.removed(), func(m machine) bool { return m.outdated || h.now.event == rollOut }))
 	wasIntended := slices.ContainsFunc(h.intended, func(s Setup) bool {
 		s.bookings = h.now.bookings
@@ -100,6 +100,8 @@ func noAccidentalRemoval(h *history) string {
 	case !h.hasCause:
 		return "the pool shrank without a transition, an override or an edit that lowers its size"
 	case h.before.Scheduled == sizing.GracePeriodReason && h.now.Text == "" && !h.mayHideTransition(): // A timer ended a grace period that the unsettled edits did not affect.
+		return ""
+	case len(h.chosen()) == 0 && h.before.drainingNodes() > 0 && !h.mayHideTransition(): // The same applies to the end of a drain.
 		return ""
 	case !h.isSettled() && !wasIntended:
 		return "the pool shrank before its schedules had settled"
@@ -182,7 +184,7 @@ func sizesAreNotLost(h *history) string {
 	case h.now.takeOver && h.wish.raised && h.scaledByHand: // A size that a tool applies takes effect only when the peak ends.
 	case h.now.Replicas < h.ownMin:
 		return fmt.Sprintf("the pool has not returned to its own size of %d", h.ownMin)
-	case h.ownBounds.Set && !h.mayHoldMaximum() && h.now.Bounds.Max < h.ownBounds.Max:
+	case h.ownBounds.Set && !h.mayHoldMaximum() && h.now.drainingNodes() == 0 && h.now.Bounds.Max < h.ownBounds.Max:
 		return "the pool has not returned to its own bounds of " + h.ownBounds.String()
 	}
 	return ""
@@ -191,16 +193,28 @@ func sizesAreNotLost(h *history) string {
 func itConverges(h *history) string {
 	size := h.wish.size
 	switch {
-	case h.now.ClosedNodes > 0:
+	case h.now.ClosedNodes > h.blockedDrains():
 		return "a Node stays closed"
 	case h.wish.own || h.scaledByHand:
-	case h.now.Replicas < size.Min, h.now.Replicas > size.Max && !h.wish.raised:
+	case h.now.drainingNodes() > 0 && h.now.Bounds.Max > h.now.Replicas:
+		return "the autoscaler can replace the Nodes that are being drained"
+	case h.now.Replicas < size.Min, h.now.keptReplicas() > size.Max && !h.wish.raised:
 		return "the pool does not have its scheduled size of " + size.String()
-	case h.wish.ceiling.Set:
+	case h.wish.ceiling.Set, h.now.drainingNodes() > 0: // The bounds hold the autoscaler during a drain.
 	case size.Bounds && h.now.Bounds != size && !h.mayHoldMaximum() && !h.wish.raised:
 		return "the pool does not have its scheduled bounds of " + size.String()
 	}
 	return ""
+}
+
+// blockedDrains returns how many of the manager's drains wait for a Pod or a volume.
+func (h *history) blockedDrains() (count int32) {
+	for _, m := range h.now.machines {
+		if m.draining && (h.now.isBlocked(m) || m.detaching) {
+			count++
+		}
+	}
+	return count
 }
 
 // fewestWhileHibernating returns the fewest Nodes that a hibernating pool may have, or zero for any other pool.
@@ -218,8 +232,9 @@ func hibernationOnlyLowers(h *history) string {
 	ceiling := h.wish.ceiling
 	switch {
 	case !ceiling.Set, h.scaledByHand, h.wish.raised:
-	case h.now.Replicas < h.fewestWhileHibernating():
+	case h.now.keptReplicas() < h.fewestWhileHibernating():
 		return "the pool is below both its own size and its outside size"
+	case h.now.drainingNodes() > 0: // itConverges checks that the bounds hold the autoscaler.
 	case h.now.Bounds.Max > ceiling.Max:
 		return "the autoscaler can exceed the outside size of " + ceiling.String()
 	case h.ownBounds.Set && h.now.Bounds.Min > h.ownBounds.Min && !h.mayHoldMaximum():
@@ -232,15 +247,15 @@ func statusIsTrue(h *history) string {
 	enabled := h.now.enabled()
 	stuck := slices.ContainsFunc(h.now.machines, func(m machine) bool {
 		_, bySchedule := h.drains[m.uid]
-		return m.terminating && (bySchedule || h.now.Replicas == 0)
+		return m.draining || m.terminating && (bySchedule || h.now.Replicas == 0)
 	})
 	for slot, ready := range h.now.Ready {
 		hibernationIsActive := h.wish.own && h.wish.active[slot] && !enabled[slot].inside.Set
-		hasNoNode := h.now.Replicas > 0 && h.now.ReadyNodes == 0
+		hasNoNode := h.now.keptReplicas() > 0 && h.now.ReadyNodes == 0
 		tooFew := h.now.ReadyNodes < max(h.wish.size.Min, h.fewestWhileHibernating()) || hibernationIsActive && hasNoNode && !h.now.Bounds.Set
-		isScaledDown := h.scaledByHand && h.now.ReadyNodes >= h.now.Replicas && ready == "False/"+v1alpha1.PoolScaledByOthersReason
+		isScaledDown := h.scaledByHand && h.now.ReadyNodes >= h.now.keptReplicas() && ready == "False/"+v1alpha1.PoolScaledByOthersReason
 		usable := h.now.ReadyNodes - h.now.cordonedNodes()
-		healthy := usable == h.now.Replicas && h.now.Replicas >= h.now.Bounds.Min
+		healthy := usable == h.now.keptReplicas() && h.now.Replicas >= h.now.Bounds.Min
 		switch {
 		case enabled[slot].hours == hours{}, stuck && ready == "False/"+v1alpha1.HostNotDeletedReason:
 		case tooFew && isScaledDown:
@@ -261,7 +276,7 @@ func statusIsTrue(h *history) string {
 }
 
 func previewIsTrue(h *history) string {
-	if h.predicted != "" && h.predicted != h.now.size() && !h.mayHoldMaximum() {
+	if h.predicted != "" && h.predicted != h.now.size() && !h.mayHoldMaximum() && h.now.drainingNodes() == 0 {
 		return "the pool does not have the predicted size of " + h.predicted
 	}
 	return ""

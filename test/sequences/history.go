@@ -120,6 +120,9 @@ func (h *history) check(checks []check) error {
 // rest is called when the pool is at rest. It forgets the changes that have taken effect. If no schedule sets or raises
 // the size, it records the current size as the pool's own size.
 func (h *history) rest() {
+	if h.now.drainingNodes() > 0 { // The scale-down has not taken effect yet.
+		return
+	}
 	h.hasCause = false
 	h.longestGrace = h.now.longest().grace
 	if h.wish.own && !h.wish.raised {
@@ -214,16 +217,9 @@ func (h *history) noteResult() {
 	if !h.raised || h.now.Replicas > h.largestPeak {
 		h.mostWithoutPeaks = max(h.mostWithoutPeaks, h.now.Replicas)
 	}
-	if h.now.Replicas < h.startingReplicas() {
-		for _, m := range h.removed() {
-			h.drains[m.uid] = h.newDrain()
-		}
-		if h.shrankToZero() {
-			h.limitAllDrains()
-		}
-		if h.now.Replicas <= h.surelyWanted(h.wish) {
-			h.tooLargeSince = time.Time{}
-		}
+	h.trackDrains()
+	if h.beganRemoval() && h.now.Replicas <= h.surelyWanted(h.wish) {
+		h.tooLargeSince = time.Time{}
 	}
 }
 

@@ -19,6 +19,7 @@ package sequences
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -30,6 +31,8 @@ import (
 	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -44,19 +47,23 @@ import (
 // modelName is the name of the model's Cluster and pool.
 const modelName = "workers"
 
-// model runs the production controllers that scale a pool and report its status, one reconcile at a time.
+// model runs the production controllers that scale a pool, drain its Nodes and report its status, one reconcile at a time.
 type model struct {
 	*store
-	user             User
-	scaler, reporter reconcile.Reconciler
-	events           *record.FakeRecorder
-	setup            Setup
+	user                      User
+	scaler, drainer, reporter reconcile.Reconciler
+	events                    *record.FakeRecorder
+	setup                     Setup
 	// timers holds the times at which reconciles are due, by object name.
 	timers map[string]time.Time
 	// closedAt holds the time at which each Node got the closing taint.
 	closedAt map[string]time.Time
 	// joinedAt holds the time at which each Node was created.
 	joinedAt map[string]time.Time
+	// nodes holds what the manager's drains have done to each Node.
+	nodes map[string]hostNode
+	// scaledByOthers is true from an action that sets the replicas until Cluster API has reacted to it.
+	scaledByOthers bool
 	// reported is the version of the store for which status was last computed. Status is not computed while statusLags is
 	// true.
 	reported   int
@@ -89,9 +96,11 @@ func (s *Sequence) Run(t *testing.T) (trace Trace, err error) {
 
 func newModel(s *Sequence) *model {
 	m := &model{store: &store{}, events: record.NewFakeRecorder(100), timers: map[string]time.Time{}, closedAt: map[string]time.Time{}, joinedAt: map[string]time.Time{}}
+	m.nodes = map[string]hostNode{}
 	m.user = User{Client: m.store, Namespace: metav1.NamespaceDefault, Cluster: modelName, Pool: modelName}
 	cluster, md := &clusterv1.Cluster{ObjectMeta: m.user.named(modelName)}, &clusterv1.MachineDeployment{ObjectMeta: m.user.named(modelName)}
 	cluster.Spec.Topology.Workers.MachineDeployments = []clusterv1.MachineDeploymentTopology{{Name: modelName}}
+	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
 	md.Labels = map[string]string{clusterv1.ClusterTopologyOwnedLabel: "", clusterv1.ClusterTopologyMachineDeploymentNameLabel: modelName}
 	md.Annotations, md.Spec.ClusterName, md.Spec.Replicas = s.Bounds.Annotations(), modelName, new(s.Replicas)
 	m.put(cluster)
@@ -108,6 +117,7 @@ func (m *model) restartManager() {
 	m.scaler = &scaling.Reconciler{
 		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, SettlingTime: SettlingTime, Nodes: m,
 	}
+	m.drainer = m.newDrainer(c)
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
@@ -139,6 +149,7 @@ func (m *model) perform(ctx context.Context, a Action) error {
 	}
 	m.setup = a.Setup
 	a.scale = m.inject(a)
+	m.scaledByOthers = m.scaledByOthers || a.scale.Set
 	if a.event == copyPool {
 		err = errors.Join(err, m.checkCopy(ctx))
 	}
@@ -148,7 +159,12 @@ func (m *model) perform(ctx context.Context, a Action) error {
 		m.scalerDue = true // The cache catches up.
 	}
 	err = errors.Join(err, m.converge(ctx))
+	m.scaledByOthers = m.scaledByOthers && a.clusterPaused
 	seen, readErr := m.user.Observe(ctx)
+	for i, o := range m.machines() { // Observe lists them in the same order.
+		seen.machines[i].cordonedByDrain = m.nodes[o.Name].cordon != nil
+		seen.machines[i].evicted = m.nodes[o.Name].isEmpty
+	}
 	for len(m.events.Events) > 0 {
 		if words := strings.SplitN(<-m.events.Events, " ", 3); words[0] == corev1.EventTypeWarning {
 			seen.Warnings = append(seen.Warnings, words[1])
@@ -179,6 +195,7 @@ func (m *model) isStatusDue() bool {
 func (m *model) converge(ctx context.Context) error {
 	delete(m.timers, nodeTimer)
 	delete(m.timers, volumeTimer)
+	delete(m.timers, drainTimer)
 	for range 40 {
 		triggered := m.scalerDue
 		m.scalerDue = false
@@ -187,11 +204,14 @@ func (m *model) converge(ctx context.Context) error {
 		}
 		for version := 0; version != m.version; m.runClusterAPI() {
 			version = m.version
+			if err := m.runDrainer(ctx); err != nil {
+				return err
+			}
 		}
 		if m.scalerDue {
 			continue
 		}
-		if m.statusLags {
+		if m.statusLags && !m.drainsAwaitStatus() {
 			return nil
 		}
 		changed := m.reported != m.version
@@ -206,6 +226,14 @@ func (m *model) converge(ctx context.Context) error {
 		}
 	}
 	return errors.New("the manager does not stop writing")
+}
+
+// drainsAwaitStatus reports whether a drain depends on an outdated Paused condition of a ScheduledPool.
+func (m *model) drainsAwaitStatus() bool {
+	isOutdated := func(sp *v1alpha1.ScheduledPool) bool {
+		return conditions.IsTrue(sp, v1alpha1.PausedCondition) != (m.setup.clusterPaused || annotations.HasPaused(sp))
+	}
+	return slices.ContainsFunc(m.machines(), needsDrainer) && slices.ContainsFunc(all[*v1alpha1.ScheduledPool](m.store), isOutdated)
 }
 
 func (m *model) reconcile(ctx context.Context, r reconcile.Reconciler, name string, triggered bool) error {

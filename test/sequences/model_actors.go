@@ -141,7 +141,7 @@ func (m *model) whyUnschedulable(_ client.ObjectKey, node string) (string, bool)
 	switch {
 	case m.nodeHas(node, gatedAnnotation):
 		return "Node " + node + " is gated", true
-	case m.nodeHas(node, cordonedAnnotation):
+	case m.isCordoned(node):
 		return "Node " + node + " is cordoned", true
 	}
 	return "", true
@@ -151,15 +151,20 @@ func (m *model) whyUnschedulable(_ client.ObjectKey, node string) (string, bool)
 func (m *model) readNode(_ client.ObjectKey, name string) (*corev1.Node, bool) {
 	node := &corev1.Node{}
 	node.CreationTimestamp.Time = m.joinedAt[name]
-	node.Spec.Unschedulable = m.nodeHas(name, cordonedAnnotation) && !m.nodeHas(name, gatedAnnotation)
+	node.Spec.Unschedulable = m.isCordoned(name) && !m.nodeHas(name, gatedAnnotation)
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	return node, true
 }
 
 func (m *model) Cached(_ client.ObjectKey, name string) (*corev1.Node, bool) {
-	node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.nodeHas(name, cordonedAnnotation)}}
+	node := &corev1.Node{Spec: corev1.NodeSpec{Unschedulable: m.isCordoned(name)}}
+	node.Annotations = maps.Clone(m.nodes[name].cordon)
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	return node, true
+}
+
+func (m *model) isCordoned(node string) bool {
+	return m.nodes[node].cordon != nil || m.nodeHas(node, cordonedAnnotation)
 }
 
 func (m *model) nodeHas(node, annotation string) bool {

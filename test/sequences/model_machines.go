@@ -74,13 +74,20 @@ func (m *model) runClusterAPI() {
 	for ; current < *md.Spec.Replicas; current++ {
 		o := &clusterv1.Machine{ObjectMeta: m.user.named(fmt.Sprintf("machine-%04d", m.version))}
 		o.Annotations = map[string]string{}
+		o.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: modelName}
+		o.Spec.ClusterName = modelName
 		o.OwnerReferences = []metav1.OwnerReference{{UID: modelName, Controller: new(true)}}
 		m.put(o)
 	}
 	slices.Reverse(running)
 	slices.SortStableFunc(running, func(a, b *clusterv1.Machine) int { return deletionPriority(b) - deletionPriority(a) })
 	for _, o := range running[:max(len(running)-int(*md.Spec.Replicas), 0)] {
-		m.edit(o, startDrain)
+		m.edit(o, func(o *clusterv1.Machine) {
+			startDrain(o)
+			if m.scaledByOthers || rollingOut == metav1.ConditionTrue {
+				o.Annotations[leftToClusterAPIAnnotation] = "true"
+			}
+		})
 	}
 	hosts := int32(len(m.machines()))
 	countsChanged := ptr.Deref(md.Status.ReadyReplicas, 0) != ready || ptr.Deref(md.Status.Replicas, 0) != hosts
@@ -140,17 +147,16 @@ func (m *model) advance(o *clusterv1.Machine) {
 			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue})
 			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineAvailableCondition, Status: metav1.ConditionTrue})
 		})
-	case !m.setup.ManagerDown:
+	case !m.setup.ManagerDown && !needsDrainer(o):
 		m.advanceShutdown(o)
 	}
 }
 
 func (m *model) drain(o *clusterv1.Machine) {
 	hasNode := o.Status.NodeRef.IsDefined()
-	hasBudget := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
-	isBlocked := hasNode && hasBudget
+	isBlocked := m.hasProtectedPod(o)
 	switch {
-	case isBlocked && o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] == "":
+	case hasNode && isBlocked && o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] == "":
 	case hasNode && o.Annotations[volumeAnnotation] != "":
 		m.edit(o, func(o *clusterv1.Machine) {
 			o.Status.Deletion.WaitForNodeVolumeDetachStartTime = metav1.Now()
@@ -176,7 +182,7 @@ func (m *model) waitForVolume(o *clusterv1.Machine) {
 	}
 	m.losses.leftVolume = true
 	m.losses.endedVolumeWait = m.losses.endedVolumeWait || isEnded
-	m.losses.leftPodWithVolume = m.losses.leftPodWithVolume || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != ""
+	m.losses.leftPodWithVolume = m.losses.leftPodWithVolume || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" && !m.nodes[o.Name].isEmpty
 	m.remove(o)
 }
 

@@ -117,5 +117,5 @@ func (c change) missedWindow() bool {
 // true if the manager cannot wake the pool, because the checks do not know the pool's own size.
 func (m Moment) lacksNodes() bool {
 	w := m.wish()
-	return m.ReadyNodes < max(m.Replicas, m.Bounds.Min, w.size.Min, w.ceiling.Min) || w.own && w.frozen
+	return m.ReadyNodes < max(m.keptReplicas(), m.Bounds.Min-m.drainingNodes(), w.size.Min, w.ceiling.Min) || w.own && w.frozen
 }

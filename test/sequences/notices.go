@@ -16,6 +16,8 @@ limitations under the License.
 
 package sequences
 
+import "slices"
+
 func (s Setup) hasNotice() bool { return s.longest().notice > 0 }
 
 // fewestReplicasSoon returns the lowest maximum size that any transition within the notice period sets. It returns
@@ -77,10 +79,10 @@ func removedNodesHadNotice(h *history) string {
 	if h.now.disconnected {
 		return ""
 	}
-	if h.now.Replicas >= h.startingReplicas() || !h.now.hasNotice() || h.now.Now.Sub(h.acted) < notice+SettlingTime {
+	if !h.beganRemoval() || !h.now.hasNotice() || h.now.Now.Sub(h.acted) < notice+SettlingTime {
 		return ""
 	}
-	for _, m := range h.removed() {
+	for _, m := range h.chosen() {
 		if m.failed { // A scale-down removes a failed Node first, even if another Node had the notice.
 			continue
 		}
@@ -95,9 +97,10 @@ func removedNodesHadNotice(h *history) string {
 }
 
 func noticesHaveACause(h *history) string {
+	notified := int32(len(slices.DeleteFunc(slices.Clone(h.now.machines), func(m machine) bool { return !m.notified || !m.isKept() })))
 	switch fewest, found := h.now.lowestSoon(h.surelyWanted); {
-	case h.now.NotifiedNodes == 0:
-	case !found || h.now.NotifiedNodes > h.now.Replicas-fewest:
+	case notified == 0:
+	case !found || notified > h.now.keptReplicas()-fewest:
 		return "a Node that stays has a notice"
 	case h.wokeDuringNotice:
 	case h.now.Bounds.Max > max(h.now.Replicas, h.now.Bounds.Min) && !h.scaledByHand:

@@ -39,12 +39,10 @@ type removals struct {
 	replicas [12]replica
 	// drains has an entry for each Machine that a schedule removed, or that was terminating at a scale-down to zero.
 	drains map[types.UID]drain
-	// runningUntil holds the last time at which each Machine was running. For a terminating Machine, that is when its
-	// deletion began.
+	// runningUntil holds the last time at which each Machine was kept. For any other, that is when its removal began.
 	runningUntil map[types.UID]time.Time
-	// disconnectedAt is the last time at which Cluster API could not look up Nodes. restoredAt is the time of the restore
-	// that caused this.
-	disconnectedAt, restoredAt time.Time
+	// disconnectedAt is the last time at which Cluster API could not look up Nodes.
+	disconnectedAt time.Time
 }
 
 type replica struct {
@@ -66,11 +64,10 @@ const forever = 1000 * time.Hour
 
 func (h *history) trackRemovals(previous wish) {
 	h.longestGrace = max(h.longestGrace, h.now.longest().grace)
-	if h.now.event == dropStatus {
-		h.restoredAt = h.now.Now
-	}
-	for _, uid := range h.before.running() {
-		h.runningUntil[uid] = h.now.Now
+	for _, m := range h.before.machines {
+		if m.isKept() {
+			h.runningUntil[m.uid] = h.now.Now
+		}
 	}
 	if h.before.disconnected {
 		h.disconnectedAt = h.now.Now
@@ -127,10 +124,32 @@ func (h *history) trackGracePeriod(previous wish) {
 	}
 }
 
+// trackDrains records the drains that have begun, and forgets the cancelled ones.
+func (h *history) trackDrains() {
+	for _, m := range h.now.machines {
+		if m.isKept() {
+			delete(h.drains, m.uid)
+		}
+	}
+	if !h.beganRemoval() {
+		return
+	}
+
+	for _, m := range h.before.machines {
+		isTakenOver := m.draining && h.now.machine(m.uid).terminating // Cluster API starts its own drain.
+		if isTakenOver || slices.Contains(h.chosen(), m) {
+			h.drains[m.uid] = h.newDrain()
+		}
+	}
+	if h.shrankToZero() {
+		h.limitAllDrains()
+	}
+}
+
 // newDrain describes the drain of a Machine that the schedule has just removed.
 func (h *history) newDrain() drain {
 	d := drain{start: h.now.Now, atLeast: drainTimeout, atMost: forever}
-	r := h.replicas[h.now.Replicas]
+	r := h.replicas[h.now.keptReplicas()]
 	if !h.isUndisturbedSince(h.tooLargeSince) || h.now.scale.Set {
 		return d
 	}
@@ -140,17 +159,17 @@ func (h *history) newDrain() drain {
 			d.atMost = max(d.atMost, cmp.Or(one.drain, forever))
 		}
 	}
-	if h.now.Replicas > 0 && !r.wanted.Before(h.tooLargeSince) {
+	if h.now.keptReplicas() > 0 && !r.wanted.Before(h.tooLargeSince) {
 		d.atLeast = max(d.atLeast, r.drainTimeout)
 	}
 	return d
 }
 
-// limitAllDrains records that the drain timeout of a scale-down to zero also applies to Machines that were already
-// terminating.
+// limitAllDrains records that the drain timeout of a scale-down to zero also applies to Machines whose removal had already
+// begun.
 func (h *history) limitAllDrains() {
 	for _, m := range h.before.machines {
-		if !m.terminating {
+		if m.isKept() || m.terminating && h.now.Replicas > 0 {
 			continue
 		}
 		d := h.newDrain()
@@ -162,16 +181,22 @@ func (h *history) limitAllDrains() {
 	}
 }
 
-func (h *history) shrankToZero() bool { return h.shrank() && h.now.Replicas == 0 }
+func (h *history) shrankToZero() bool { return h.beganRemoval() && h.now.keptReplicas() == 0 }
+
+// isBlocked reports whether a disruption budget protects a Pod on the Node of a Machine.
+func (s Setup) isBlocked(m machine) bool {
+	hasHost := m.ready || m.failed || m.unknownNode
+	return hasHost && !m.evicted && (s.drainsBlocked || m.protected)
+}
 
 func busyNodesHadTheirGracePeriod(h *history) string {
-	wereBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes >= h.startingReplicas()
-	if !h.shrank() || h.now.scale.Set || !wereBusy {
+	wereBusy := h.now.Busy && h.now.event != finishPod && h.now.event != rollOut && h.before.ReadyNodes+h.before.drainingNodes() >= h.startingReplicas()
+	if !h.beganRemoval() || h.now.scale.Set || !wereBusy {
 		return ""
 	}
 	grace := max(slices.Max(h.hadGrace[:]), h.now.longest().grace)
-	busy := slices.DeleteFunc(h.removed(), func(m machine) bool { return m.idle })
-	lowest := max(int(h.startingReplicas())-len(busy), 0)
+	busy := slices.DeleteFunc(h.chosen(), func(m machine) bool { return m.idle })
+	lowest := max(int(h.startingReplicas()-h.before.drainingNodes())-len(busy), 0)
 	had := min(h.now.Now.Sub(h.tooLargeSince), h.now.Now.Sub(h.replicas[lowest].wanted))
 	if len(busy) > 0 && had < grace {
 		return "a busy Machine was removed before the end of its grace period"
@@ -185,7 +210,7 @@ func drainsAreNotCutShort(h *history) string {
 		if !gone || m.detaching || h.now.event == dropStatus {
 			continue
 		}
-		if m.unknownNode && h.now.disconnected && h.shrank() && h.now.Now.Sub(h.restoredAt) < drainTimeout {
+		if m.unknownNode && h.now.disconnected && h.shrank() && !m.draining && !h.now.askedForEviction {
 			return "a restored Machine was deleted without a drain"
 		}
 		d, bySchedule := h.drains[m.uid]
@@ -193,7 +218,8 @@ func drainsAreNotCutShort(h *history) string {
 			d.atLeast = drainTimeout
 		}
 		mayEnd := bySchedule || h.shrankToZero()
-		blocked := m.terminating && (h.now.drainsBlocked || m.protected)
+		isUnlinked := m.unknownNode && (h.now.scale.Set || m.outdated || h.now.event == rollOut) // Cluster API skips its own drain.
+		blocked := h.now.isBlocked(m) && !isUnlinked
 		if blocked && (!mayEnd || h.now.Now.Sub(h.runningUntil[m.uid]) < d.atLeast) {
 			return "a drain was ended early, or for a Machine that the schedule did not remove"
 		}
@@ -221,10 +247,10 @@ func removalsEnd(h *history, until time.Time) string {
 			return "status does not report a drain that never ends"
 		}
 	}
-	if h.wish.own || h.scaledByHand || h.now.Replicas <= h.wish.size.Max {
+	if h.wish.own || h.scaledByHand || h.now.keptReplicas() <= h.wish.size.Max {
 		return ""
 	}
-	causes := []time.Time{h.replicas[h.now.Replicas-1].maybeWanted, h.runningSince.Add(SettlingTime), h.disconnectedAt}
+	causes := []time.Time{h.replicas[h.now.keptReplicas()-1].maybeWanted, h.runningSince.Add(SettlingTime), h.disconnectedAt}
 	if until.Sub(slices.MaxFunc(causes, time.Time.Compare)) > h.longestGrace {
 		return "a surplus Machine outlasts its grace period"
 	}

@@ -95,10 +95,11 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 		act  func(*Sequence)
 		want []string
 	}{
-		"if the autoscaler removes a Node": {func(s *Sequence) { s.onNode(removeNode, 0) }, []string{"18:00 4", "18:10 3", "18:30 2"}},
-		"if its schedule is deleted":       {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4", "18:30 3"}},
-		"if another schedule is added":     {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
-		"unless its timeout is edited":     {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
+		"and the autoscaler removes no Node":  {func(s *Sequence) { s.onNode(removeNode, 0) }, []string{"18:00 4", "18:30 3"}},
+		"if its schedule is replaced":         {func(s *Sequence) { s.apply(write{0, gone}, write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
+		"unless the last schedule is deleted": {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4"}},
+		"if another schedule is added":        {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
+		"unless its timeout is edited":        {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
 		"if a later scale-down has a shorter timeout": {func(s *Sequence) {
 			s.apply(write{0, gone}, write{1, spec{hours: byDay, inside: exactly(6), outside: exactly(2), drain: drainTimeout}})
 			s.waitUntil("18:12:00")
@@ -107,7 +108,7 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := settled(6, between(0, 3), office) // With these bounds, the pool does not grow when it loses its schedule.
-			s.onNode(protectNode, 5)
+			s.onNode(protectNode, 0)
 			s.waitUntil("18:10:00")
 			row.act(s)
 			expectHosts(t, s, row.want...)
@@ -129,7 +130,7 @@ func TestShorterDrainTimeoutAppliesWhenItHasSettled(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := settled(6, Size{}, office(row.before))
-			s.onNode(protectNode, 5)
+			s.onNode(protectNode, 0)
 			s.waitUntil("18:30:00")
 			s.apply(row.edits...)
 			expectHosts(t, s, "18:00 4", "18:31 3")
@@ -152,19 +153,19 @@ func TestScaleDownToZeroEndsTheDrainOfARollout(t *testing.T) {
 
 func TestScaleDownToZeroEndsADrainThatHadNoLimit(t *testing.T) {
 	s := settled(6, Size{}, spec{hours: byDay, inside: exactly(6)}, sized(hours{6, 20}, exactly(3)))
-	s.onNode(protectNode, 5)
+	s.onNode(protectNode, 0)
 	expectHosts(t, s, "18:00 4", "20:00 0")
 }
 
 func TestScheduleThatTookNoPartInAScaleDownNeitherAddsNorRemovesItsDrainTimeout(t *testing.T) {
 	office := spec{hours: byDay, inside: exactly(6), outside: exactly(3)}
 	s := settled(6, Size{}, office, sized(hours{2, 5}, exactly(8)))
-	s.onNode(protectNode, 5)
+	s.onNode(protectNode, 0)
 	NewWithT(t).Expect(expectHosts(t, s, "18:00 4").Ready[0]).To(Equal("False/" + v1alpha1.HostNotDeletedReason))
 
 	office.drain = drainTimeout
 	s = settled(6, Size{}, office, peak(hours{2, 5}, 8))
-	s.onNode(protectNode, 5)
+	s.onNode(protectNode, 0)
 	expectHosts(t, s, "18:00 4", "18:10 3")
 }
 
@@ -200,19 +201,55 @@ func TestAutoscalerAddsOneNodeToAnEmptyPoolAndRemovesNoneDuringANotice(t *testin
 	expectHosts(t, s, "16:30 1", "18:00 0")
 }
 
-func TestScaleDownAfterARestoreWaitsForTheNodesUntilTheDrainTimeout(t *testing.T) {
-	for disconnected, want := range map[time.Duration]string{4 * time.Minute: "20:04:00 0", time.Hour: "20:11:00 0"} {
-		s := settled(2, Size{}, hibernation)
-		s.restoreOldBackup(func() { s.waitUntil("20:00:00") }, disconnected)
-		warned := slices.Contains(expectSizes(t, s, want), v1alpha1.DrainTimedOutEvent)
-		NewWithT(t).Expect(warned).To(Equal(disconnected > drainTimeout))
-	}
-}
-
 func TestGracePeriodDoesNotEndWhileTheScheduleThatCancelsItIsRenamed(t *testing.T) {
 	late := sized(hours{19, 22}, exactly(3))
 	s := settled(3, Size{}, sized(byDay, exactly(3)).withGrace(time.Hour), late)
 	s.waitUntil("18:59:58")
 	s.apply(write{1, gone}, write{2, late})
 	expectSizes(t, s)
+}
+
+func TestScaleDownAfterARestoreDrainsTheNodesThatClusterAPIHasNotFound(t *testing.T) {
+	for isBlocked, want := range map[bool]string{false: "20:01:00 0", true: "20:11:00 0"} {
+		s := settled(2, Size{}, hibernation)
+		s.do("set the disruption budget").drainsBlocked = isBlocked
+		s.restoreOldBackup(func() { s.waitUntil("20:00:00") }, time.Hour)
+		warned := slices.Contains(expectSizes(t, s, want), v1alpha1.DrainTimedOutEvent)
+		NewWithT(t).Expect(warned).To(Equal(isBlocked))
+	}
+}
+
+func TestBlockedDrainDoesNotCostTheNextWindow(t *testing.T) {
+	for name, inside := range map[string]Size{"both sizes": exactly(3), "hibernation": {}} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(3, Size{}, spec{hours: byDay, inside: inside, outside: exactly(1)})
+			s.do("block drains").drainsBlocked = true
+			s.waitUntil("09:00:00")
+			NewWithT(t).Expect(verify(t, t, s).last().Summary).To(And(HaveField("ReadyNodes", int32(3)), HaveField("ClosedNodes", int32(0))))
+		})
+	}
+}
+
+func TestBlockedDrainDoesNotWithholdTheNoticeOfALaterScaleDown(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3)}, spec{hours: hours{6, 22}, inside: exactly(2), outside: exactly(1), notice: time.Hour})
+	s.onNode(protectNode, 0)
+	s.waitUntil("21:30:00")
+	NewWithT(t).Expect(verify(t, t, s).last().NotifiedNodes).To(BeEquivalentTo(2))
+}
+
+func TestPauseStopsTheEvictionsAndTheDrainTimeoutStartsAgain(t *testing.T) {
+	for name, toggle := range map[string]func(*Sequence){
+		"the Cluster":     (*Sequence).toggleClusterPause,
+		"a ScheduledPool": func(s *Sequence) { s.togglePause(0) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := settled(2, Size{}, hibernation)
+			s.do("block drains").drainsBlocked = true
+			s.waitUntil("18:05:00")
+			toggle(s)
+			s.wait(time.Hour)
+			toggle(s)
+			expectSizes(t, s, "19:15:00 0")
+		})
+	}
 }

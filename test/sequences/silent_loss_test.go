@@ -206,7 +206,7 @@ func TestLossOfAPodIsReportedAtOnceWhileThePoolIsStillScaling(t *testing.T) {
 	s := settled(2, Size{}, spec{hours: byDay, inside: exactly(2), outside: exactly(1), drain: drainTimeout})
 	s.do("block drains").drainsBlocked = true
 	s.waitUntil("18:05:00")
-	s.onNode(failNode, 0)
+	s.onNode(failNode, 1)
 	expectVerdictAt(t, s, "18:10:00", "Problem/NodeMissing")
 }
 

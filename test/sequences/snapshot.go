@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
@@ -73,6 +74,12 @@ type machine struct {
 	cordoned, detaching bool
 	// markedByOthers is true if the autoscaler has set the delete-machine annotation.
 	markedByOthers bool
+	// draining is true if the manager is draining the Node of a running Machine.
+	draining bool
+	// cordonedByDrain is true if the Node has the manager's cordon, and evicted if it has lost its Pod. Only the model sets them.
+	cordonedByDrain, evicted bool
+	// leftToClusterAPI is true if the Machine was deleted during a rollout, or by a user or the autoscaler.
+	leftToClusterAPI bool
 }
 
 // The model marks Machines with these annotations.
@@ -83,6 +90,8 @@ const (
 	gatedAnnotation     = "model/gated"
 	cordonedAnnotation  = "model/cordoned"
 	volumeAnnotation    = "model/volume"
+
+	leftToClusterAPIAnnotation = "model/left-to-cluster-api"
 )
 
 // running returns the Machines that are not terminating.
@@ -95,10 +104,33 @@ func (s Snapshot) running() (uids []types.UID) {
 	return uids
 }
 
+// drainingNodes returns how many Nodes the manager is draining.
+func (s Snapshot) drainingNodes() (count int32) {
+	for _, m := range s.machines {
+		if m.draining {
+			count++
+		}
+	}
+	return count
+}
+
+// keptReplicas returns the replicas whose removal has not begun.
+func (s Snapshot) keptReplicas() int32 { return max(s.Replicas-s.drainingNodes(), 0) }
+
+// machine returns the Machine with a UID, or the zero value.
+func (s Snapshot) machine(uid types.UID) machine {
+	for _, m := range s.machines {
+		if m.uid == uid {
+			return m
+		}
+	}
+	return machine{}
+}
+
 // cordonedNodes returns how many of the ReadyNodes are cordoned.
 func (s Snapshot) cordonedNodes() (count int32) {
 	for _, m := range s.machines {
-		isReady := m.ready && !m.gated && !m.terminating
+		isReady := m.ready && !m.gated && m.isKept()
 		if isReady && m.cordoned {
 			count++
 		}
@@ -126,22 +158,24 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
 		progress := scaledown.ShutdownOf(m)
 		s.machines = append(s.machines, machine{
-			uid:            m.UID,
-			terminating:    m.DeletionTimestamp != nil,
-			outdated:       has(outdatedAnnotation),
-			idle:           has(idleAnnotation),
-			notified:       len(progress.Notices) > 0,
-			closed:         progress.Stage == scaledown.Closing,
-			ready:          conditions.IsTrue(m, clusterv1.MachineReadyCondition),
-			failed:         hasFailed(m),
-			gated:          has(gatedAnnotation),
-			cordoned:       has(cordonedAnnotation),
-			detaching:      isDetaching(m),
-			markedByOthers: m.Annotations[clusterv1.DeleteMachineAnnotation] == "true",
-			protected:      has(protectedAnnotation),
-			unknownNode:    m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
+			uid:              m.UID,
+			terminating:      m.DeletionTimestamp != nil,
+			outdated:         has(outdatedAnnotation),
+			idle:             has(idleAnnotation),
+			notified:         len(progress.Notices) > 0,
+			closed:           progress.Stage == scaledown.Closing,
+			ready:            conditions.IsTrue(m, clusterv1.MachineReadyCondition),
+			failed:           hasFailed(m),
+			gated:            has(gatedAnnotation),
+			cordoned:         has(cordonedAnnotation),
+			detaching:        isDetaching(m) || m.DeletionTimestamp == nil && !shutdown.DrainOf(m).Ended.IsZero(),
+			draining:         m.DeletionTimestamp == nil && progress.Stage == scaledown.Draining,
+			leftToClusterAPI: has(leftToClusterAPIAnnotation),
+			markedByOthers:   m.Annotations[clusterv1.DeleteMachineAnnotation] == "true",
+			protected:        has(protectedAnnotation),
+			unknownNode:      m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
 		})
-		if m.DeletionTimestamp == nil && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
+		if m.DeletionTimestamp == nil && progress.Stage != scaledown.Draining && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
 			s.ReadyNodes++
 		}
 		if m.DeletionTimestamp == nil && len(progress.Notices) > 0 {
@@ -191,13 +225,15 @@ type Moment struct {
 	statusLags bool
 }
 
-// losses describes the hosts that were deleted at one moment.
+// losses describes the hosts that were drained or deleted at one moment.
 type losses struct {
 	// killedPod is true if the drain of a host without a volume was ended while a disruption budget protected a Pod.
 	killedPod bool
 	// leftVolume is true if a volume was still attached. endedVolumeWait is true if the manager ended that wait, and
 	// leftPodWithVolume if it had also ended the drain.
 	leftVolume, endedVolumeWait, leftPodWithVolume bool
+	// askedForEviction is true if the manager has requested an eviction, with or without success.
+	askedForEviction bool
 }
 
 // Trace is the record of a sequence. It has a moment for each action and for each timer of the manager.
@@ -208,8 +244,8 @@ func (trace Trace) String() string {
 	var text strings.Builder
 	for i, m := range trace {
 		if m.Text != "" || i == len(trace)-1 || m.Summary != trace[i-1].Summary {
-			fmt.Fprintf(&text, "  %s  %s => size %s, %d hosts, %d Ready, %d notified, %d closed %s\n",
-				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.Hosts, m.ReadyNodes, m.NotifiedNodes, m.ClosedNodes, strings.Fields(strings.Join(m.Ready[:], " ")))
+			fmt.Fprintf(&text, "  %s  %s => size %s, %d hosts, %d Ready, %d notified, %d closed, %d draining %s\n",
+				m.Now.Format("Mon 15:04:05"), cmp.Or(m.Text, "wait"), m.size(), m.Hosts, m.ReadyNodes, m.NotifiedNodes, m.ClosedNodes, m.drainingNodes(), strings.Fields(strings.Join(m.Ready[:], " ")))
 		}
 	}
 	return text.String()

@@ -149,6 +149,10 @@ func (s *Sequence) togglePause(slot int) {
 	})
 }
 
+func (s *Sequence) toggleBudget() {
+	s.toggle("block drains with a disruption budget", "allow drains", func(s *Setup) *bool { return &s.drainsBlocked })
+}
+
 func (s *Sequence) toggleManager() {
 	s.toggle("stop the manager", "start the manager", func(s *Setup) *bool { return &s.ManagerDown })
 }

@@ -117,6 +117,10 @@ func (s *store) Get(_ context.Context, key client.ObjectKey, into client.Object,
 
 func (s *store) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
 	for _, option := range options {
+		if _, wantsControlPlane := option.(client.HasLabels); wantsControlPlane { // Cluster API drains only in a Cluster that has one.
+			list.(*clusterv1.MachineList).Items = make([]clusterv1.Machine, 1)
+			return nil
+		}
 		indexKeys, _ := option.(client.MatchingFields)
 		for _, key := range indexKeys {
 			if !strings.HasSuffix(key, modelName) { // All objects belong to the one pool.

@@ -1,0 +1,187 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package sequences
+
+import (
+	"context"
+	"errors"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/clock"
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/nodes"
+	machinedrain "github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
+)
+
+// drainTimer is the key of the next timeout of the manager's drains in model.timers.
+const drainTimer = "drains"
+
+// newDrainer returns the production controller that drains the Nodes of a pool.
+func (m *model) newDrainer(c client.Client) reconcile.Reconciler {
+	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
+	r := &nodes.Reconciler{Client: c, APIReader: c, Nodes: connected, Recorder: m.events, Clock: clock.RealClock{}}
+	r.Drainer.Nodes = connected
+	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
+	return r
+}
+
+// needsDrainer reports whether the manager is draining the Node of a running Machine, or must cancel that drain.
+func needsDrainer(o *clusterv1.Machine) bool {
+	stage := scaledown.ShutdownOf(o).Stage
+	isCancelled := stage != scaledown.Removing && !shutdown.DrainOf(o).Started.IsZero()
+	return o.DeletionTimestamp == nil && (stage == scaledown.Draining || isCancelled)
+}
+
+// runDrainer makes one attempt for each drain. A real manager polls. The model skips the polls that can find nothing new,
+// and sets a timer only for the timeout. It lets the scaler finish first, which is faster than a poll.
+func (m *model) runDrainer(ctx context.Context) error {
+	if m.setup.ManagerDown || m.scalerDue {
+		return nil
+	}
+
+	for _, o := range m.machines() {
+		if !needsDrainer(o) {
+			continue
+		}
+		_, err := m.drainer.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)})
+		if errors.Is(err, errInjected) {
+			return m.runDrainer(ctx)
+		}
+		if err != nil {
+			return err
+		}
+
+		limit := ptr.Deref(scaledown.ShutdownOf(o).DrainLimit, scaledown.DrainLimit{})
+		if due := limit.Policy().TimeoutsOf(o).Deadline(shutdown.DrainOf(o)); due.After(m.setup.Now) {
+			m.wakeBy(drainTimer, due)
+		}
+	}
+	return nil
+}
+
+// hostNode is the part of a Node that a drain changes.
+type hostNode struct {
+	// cordon holds the annotations of the manager's cordon, or nil.
+	cordon map[string]string
+	// isEmpty is true from the eviction of the Node's Pod until the cordon is removed.
+	isEmpty bool
+}
+
+// hasProtectedPod reports whether a disruption budget refuses the eviction of the Pod on a Machine's Node.
+func (m *model) hasProtectedPod(o *clusterv1.Machine) bool {
+	hasBudget := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
+	return hasBudget && o.Spec.ProviderID != "" && !m.nodes[o.Name].isEmpty
+}
+
+// workloadCluster serves the requests of a drain. Each host has a Node of the Machine's name, which runs one Pod of that
+// name. The manager reaches it even while Cluster API does not.
+type workloadCluster struct {
+	client.Client
+	model *model
+}
+
+func (c workloadCluster) host(name string) *clusterv1.Machine {
+	i := c.model.find(&clusterv1.Machine{}, name)
+	if i < 0 {
+		return nil
+	}
+	return c.model.objects[i].(*clusterv1.Machine)
+}
+
+func (c workloadCluster) nodeOf(o *clusterv1.Machine) corev1.Node {
+	node, _ := c.model.Cached(client.ObjectKey{}, o.Name)
+	node.Name = o.Name
+	node.Spec.ProviderID = o.Spec.ProviderID
+	node.CreationTimestamp.Time = c.model.joinedAt[o.Name]
+	if o.Annotations[volumeAnnotation] != "" {
+		node.Status.VolumesAttached = []corev1.AttachedVolume{{Name: "data"}}
+	}
+	return *node
+}
+
+func (c workloadCluster) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	node, isNode := into.(*corev1.Node)
+	o := c.host(key.Name)
+	if !isNode || o == nil || o.Spec.ProviderID == "" {
+		return errNotFound
+	}
+	*node = c.nodeOf(o)
+	return nil
+}
+
+func (c workloadCluster) List(_ context.Context, list client.ObjectList, options ...client.ListOption) error {
+	switch list := list.(type) {
+	case *corev1.NodeList:
+		for _, o := range c.model.machines() {
+			if o.Spec.ProviderID != "" {
+				list.Items = append(list.Items, c.nodeOf(o))
+			}
+		}
+	case *corev1.NamespaceList:
+		list.Items = []corev1.Namespace{{ObjectMeta: metav1.ObjectMeta{Name: metav1.NamespaceDefault}}}
+	case *corev1.PodList:
+		name, _ := (&client.ListOptions{}).ApplyOptions(options).FieldSelector.RequiresExactMatch("spec.nodeName")
+		if !c.model.nodes[name].isEmpty {
+			list.Items = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name}}}
+		}
+	}
+	return nil
+}
+
+// Patch sets or removes the cordon of a drain.
+func (c workloadCluster) Patch(_ context.Context, o client.Object, _ client.Patch, _ ...client.PatchOption) error {
+	node := c.model.nodes[o.GetName()]
+	node.cordon = o.GetAnnotations()
+	if !o.(*corev1.Node).Spec.Unschedulable {
+		node = hostNode{}
+	}
+	c.model.nodes[o.GetName()] = node
+	c.model.version++
+	return nil
+}
+
+func (c workloadCluster) SubResource(string) client.SubResourceClient { return evictions{cluster: c} }
+
+type evictions struct {
+	client.SubResourceClient
+	cluster workloadCluster
+}
+
+func (e evictions) Create(_ context.Context, pod, _ client.Object, _ ...client.SubResourceCreateOption) error {
+	m := e.cluster.model
+	m.losses.askedForEviction = true
+	if m.hasProtectedPod(e.cluster.host(pod.GetName())) {
+		return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
+	}
+
+	node := m.nodes[pod.GetName()]
+	node.isEmpty = true
+	m.nodes[pod.GetName()] = node
+	m.version++
+	return nil
+}
