@@ -131,6 +131,22 @@ func TestReconcileDrainsFirstAlthoughClusterAPIWouldDrain(t *testing.T) {
 	p.g.Expect(p.settle()).To(Equal("1 a:Removing b:Removing"))
 }
 
+func TestEventNamesTheEditThatStartsADrain(t *testing.T) {
+	p := newClosedPool(t, NewFixture(3).MD, unchanged)
+	p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(-time.Hour))
+	p.settle()
+	events := record.NewFakeRecorder(10)
+	p.Recorder = events
+
+	sp := &v1alpha1.ScheduledPool{}
+	p.g.Expect(p.Client.Get(t.Context(), client.ObjectKey{Name: "hours"}, sp)).To(Succeed())
+	sp.Generation++
+	*sp.Spec.Inside.Replicas = 2
+	p.g.Expect(p.Client.Update(t.Context(), sp)).To(Succeed())
+	p.g.Expect(p.settle()).To(Equal("3 a:Draining"))
+	p.g.Expect(events.Events).To(Receive(MatchRegexp("Scaling from 3 to 2 after a drain: .*Last edit: ScheduledPool hours changed")))
+}
+
 func TestReconcileLeavesARolloutToClusterAPIOnlyIfTheControlPlaneNowAllowsItsDrain(t *testing.T) {
 	for isExternal, want := range map[bool]string{true: "1", false: "3"} {
 		p := newClosedPool(t, NewFixture(3).MD, Outdate)

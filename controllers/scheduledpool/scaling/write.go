@@ -190,6 +190,8 @@ func (r *Reconciler) emitScalingEvents(o *decide.Observed, d decide.Step) {
 	switch {
 	case d.Replicas != o.Current.Replicas:
 		r.Recorder.Eventf(o.Pool.Object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaled from %d to %d: %s", o.Current.Replicas, d.Replicas, causeOf(o, d).Text)
+	case d.IsDraining() && startsGracePeriod(o.Current, d.State) && causeOf(o, d).Text != d.Cause: // An edit or an ended request is unknown after the drain.
+		r.Recorder.Eventf(o.Pool.Object, corev1.EventTypeNormal, pool.ScaledEvent, "Scaling from %d to %d after a drain: %s", d.Replicas, d.ReplicasAfterDrain(), causeOf(o, d).Text)
 	case hasNewBounds:
 		r.Recorder.Eventf(o.Pool.Object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, causeOf(o, d).Text)
 	}
