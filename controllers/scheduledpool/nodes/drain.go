@@ -17,6 +17,7 @@ limitations under the License.
 package nodes
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -77,7 +78,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	state.Attempt = attemptOf(report)
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)
-	return workload.Result{Outcome: workload.Done, RetryAfter: drain.PollInterval} // A Pod that tolerates the cordon can still arrive.
+	return workload.Result{Outcome: workload.Done, RetryAfter: cmp.Or(report.RetryAfter, drain.PollInterval)} // A Pod that tolerates the cordon can still arrive.
 }
 
 // pauseOfPool reports whether the Machine's pool or one of its ScheduledPools is paused. Otherwise, it returns when the last

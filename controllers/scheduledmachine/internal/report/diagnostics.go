@@ -172,6 +172,8 @@ func timeoutHint(s state.Snapshot) string {
 	switch {
 	case waitsForVolumes && s.Timeouts().Volumes == 0:
 		return bullet("The wait has no time limit: remove its cause, or set spec.nodeVolumeDetachTimeout to delete the host with its volumes attached")
+	case waitsForPods && s.Timeouts().Pods == 0 && s.IsReclaimed(): // The reclaim occupies the override.
+		return bullet(shutdown.RemedyInField("spec.nodeDrainTimeout"))
 	case waitsForPods && s.Timeouts().Pods == 0:
 		return bullet(shutdown.DrainRemedy(state.ScheduledMachineKind.Kind, s.ScheduledMachine))
 	}

@@ -26,6 +26,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // continueGracePeriod reports the grace period. With shutdownWhenIdle, it closes the surplus Nodes and removes the idle ones.
@@ -49,6 +50,9 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 	obstacle := o.whyIdleMachinesStay(d)
 	idle := o.planIdleShutdown(d, obstacle == "")
 	d.Shutdowns = idle.shutdowns
+	if d.IsDraining() && len(idle.draining) > 0 {
+		d.Condition.Message += " (" + status.JoinTruncated(idle.draining) + ")"
+	}
 	if wait := cmp.Or(obstacle, idle.waitingFor); wait != "" {
 		d.Condition.Message += ". " + wait
 	}
@@ -98,6 +102,8 @@ type idleShutdown struct {
 	// marking is true if a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
 	// true until each drain has had its first attempt, so that one write removes all empty Nodes.
 	marking bool
+	// draining names the Machines in that stage.
+	draining []string
 	// waitingFor describes one Machine that is not idle.
 	waitingFor string
 }
@@ -145,6 +151,7 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 		case o.ManagerDrains && needsDrain:
 			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
 			plan.marking = plan.marking || m.awaitsFirstAttempt()
+			plan.draining = append(plan.draining, m.Machine.Name)
 		case !d.Policy().WhenIdle: // Its drain must wait.
 			continue
 		}
