@@ -11,8 +11,6 @@ spec:
     variables:
     - name: nodeTaints # Applies to each Node, unless its pool overrides it. A ScheduledMachine with labelsAndTaints gets the value of its pool.
       value: [{key: tier, value: standard, effect: PreferNoSchedule}]
-    - name: holdUntilTainted # Optional: new Nodes register with the pending taint, so no wrong Pod starts even for a moment.
-      value: true
     workers:
       machineDeployments:
       - class: worker

@@ -42,9 +42,6 @@ spec:
           - name: nodeTaints
             value:
             - {key: workload, value: batch, effect: NoSchedule}
-          # Keep Pods off each new Node until its taints are applied.
-          - name: holdUntilTainted
-            value: true
           - name: schedule
             value:
               timezone: "${SCHEDULE_TIMEZONE:=UTC}"

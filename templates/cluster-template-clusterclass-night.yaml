@@ -43,7 +43,5 @@ spec:
     # For such a shift, use windows instead. See docs/api/schedules.md.
     daysOfWeek: ["${SCHEDULE_DAYS:=mon-sun}"]
     hoursOfDay: ["${SCHEDULE_HOURS:=22-5}"]
-  # Keep Pods off the new Node until its taints are applied.
-  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: night, effect: NoSchedule}

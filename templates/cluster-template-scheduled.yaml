@@ -125,7 +125,5 @@ spec:
   templatesFrom:
     machineDeployment: "${CLUSTER_NAME}-md-0"
     labelsAndTaints: true
-  # Keep Pods off the new Node until its taints are applied.
-  holdUntilTainted: true
   nodeTaints:
   - {key: workload, value: batch, effect: NoSchedule}

@@ -24,7 +24,7 @@ spec:
     machineDeployments:
     - class: default-worker
       # With Cluster API's feature gate MachineTaintPropagation, this list applies to every pool of this worker class.
-      # Its first item taints the Nodes. The second holds new Nodes: first prepare each Cluster, as docs/how-to/clusterclasses.md describes.
+      # Its first item taints the Nodes. The second is rarely needed: first read docs/how-to/register-held-nodes.md.
       # taints:
       # - {key: example.com/gpu, effect: NoSchedule, propagation: Always}
       # - {key: startup-taint.cluster-autoscaler.kubernetes.io/5spot-pending, effect: NoSchedule, propagation: OnInitialization}
@@ -65,6 +65,7 @@ spec:
               description: |-
                 key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
                 63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
+                A key that ends in not-ready is not applied, because it belongs to an agent that removes it.
               maxLength: 317
               minLength: 1
               type: string
@@ -113,9 +114,9 @@ spec:
       openAPIV3Schema:
         type: boolean
         description: >-
-          Keeps Pods off new worker Nodes until their nodeTaints are applied. Off by default. Changing it for an
-          existing pool replaces that pool's Machines. Requires the TopologyTaints feature gate of the 5-Spot
-          provider, which is enabled by default.
+          Rarely needed, because the 5-Spot provider holds new Nodes by itself. If true, new worker Nodes register with
+          the pending taint, which your CNI must tolerate. Off by default. Changing it for an existing pool replaces that
+          pool's Machines. Requires the provider's TopologyTaints feature gate, which is enabled by default.
   - name: region
     required: true
     schema:

@@ -140,6 +140,8 @@ type ScheduledPoolSpec struct {
 	// nodeTaints are the taints to apply to the Nodes of each pool, both inside and outside the schedule. A change
 	// replaces no Machine. The taints of all ScheduledPools that match a pool, and of its ClusterClass variable,
 	// are merged. Taints set by other users or controllers are never modified.
+	// With NoSchedule or NoExecute, a new Node is held until it has these taints. A Pod that overtakes a NoSchedule taint
+	// is evicted if it can be replaced without a loss.
 	// +optional
 	// +listType=map
 	// +listMapKey=key

@@ -29,10 +29,9 @@ import (
 )
 
 var longestHold = prometheus.NewDesc("caap5spot_longest_node_hold_seconds",
-	"Longest time that any Node has been waiting for the removal of the holdUntilTainted taint, which blocks new Pods. The value is 0 if no Node has that taint.", nil, nil)
+	"Longest time that any Node has been waiting for the removal of the pending taint, which blocks new Pods. The value is 0 if no Node has that taint.", nil, nil)
 
-// holdMetrics reports the longest time that any Node has been waiting for its holdUntilTainted startup taint
-// to be removed.
+// holdMetrics reports the longest time that any Node has been waiting for the removal of its pending taint.
 func holdMetrics(scheduled []v1alpha1.ScheduledMachine, machines []clusterv1.Machine, now time.Time) []prometheus.Metric {
 	var longest time.Duration
 	for i := range scheduled {
@@ -44,7 +43,7 @@ func holdMetrics(scheduled []v1alpha1.ScheduledMachine, machines []clusterv1.Mac
 	return []prometheus.Metric{gauge(longestHold, longest.Seconds())}
 }
 
-// holdDuration returns how long the object's Node has had the holdUntilTainted startup taint. It returns 0
+// holdDuration returns how long the object's Node has had the pending taint. It returns 0
 // for an object that is being deleted, because its Node is no longer expected to run Pods.
 func holdDuration(o status.Object, now time.Time) time.Duration {
 	held := conditions.Get(o, v1alpha1.NodeHeldCondition)

@@ -89,7 +89,7 @@ func (r Replicas) Validate(path *field.Path) field.ErrorList {
 // empty list. It returns an error if the value is not a list of taints.
 //
 // A pool that sets only holdUntilTainted is treated as declaring an empty list, so that the manager still
-// removes the holdUntilTainted startup taint from its Nodes.
+// removes the pending taint from its Nodes.
 func NodeTaintsOf(cluster *clusterv1.Cluster, pool Pool) (list []v1alpha1.NodeTaint, declared bool, err error) {
 	declared, err = decodeVariable(cluster, pool, NodeTaints, &list)
 	return list, declared || HoldsUntilTainted(cluster, pool), err

@@ -26,11 +26,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 )
 
-// NodeWrites counts the requests that changed a Node. It does not increase in the steady state.
+// NodeWrites counts the requests that changed the declared taints or the shutdown taints of a Node.
+// It does not increase in the steady state.
 var NodeWrites = prometheus.NewCounterVec(prometheus.CounterOpts{
 	Namespace: "caap5spot",
 	Name:      "node_writes_total",
-	Help:      "Number of writes to Nodes. The reason label is 'added', 'updated' or 'removed' if a write made that change to taints, and 'several' if it made more than one kind of change. It is 'record' if a write changed only the annotation that lists the taints this provider owns.",
+	Help:      "Number of writes of declared taints and shutdown taints to Nodes. A write that only holds, gates or opens a Node is not counted. The reason label is 'added', 'updated' or 'removed' if a write made that change to taints, and 'several' if it made more than one kind of change. It is 'record' if a write changed only the annotation that lists the taints this provider owns.",
 }, []string{"reason"})
 
 func init() {

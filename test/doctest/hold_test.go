@@ -164,5 +164,6 @@ func TestManifestsThatSetHoldUntilTaintedRegisterTheirNodesWithThePendingTaint(t
 		}
 	}
 	g.Expect(notHeld).To(BeEmpty(), "register the Node with the pending taint, or remove holdUntilTainted")
-	g.Expect(held).To(ContainElements("../../templates/cluster-template-scheduled.yaml", "../../templates/cluster-template-clusterclass.yaml"))
+	g.Expect(held).To(ContainElements("../../examples/providers/talos.yaml", "../../"+lendHosts))
+	g.Expect(held).NotTo(ContainElement(HavePrefix("../../templates/")), "a template cannot know whether the CNI tolerates the pending taint")
 }

@@ -253,6 +253,8 @@ spec:
                   nodeTaints are the taints to apply to the Nodes of each pool, both inside and outside the schedule. A change
                   replaces no Machine. The taints of all ScheduledPools that match a pool, and of its ClusterClass variable,
                   are merged. Taints set by other users or controllers are never modified.
+                  With NoSchedule or NoExecute, a new Node is held until it has these taints. A Pod that overtakes a NoSchedule taint
+                  is evicted if it can be replaced without a loss.
                 items:
                   description: NodeTaint is a taint, identified by key and effect.
                   properties:
@@ -269,6 +271,7 @@ spec:
                       description: |-
                         key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
                         63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
+                        A key that ends in not-ready is not applied, because it belongs to an agent that removes it.
                       maxLength: 317
                       minLength: 1
                       type: string

@@ -79,6 +79,11 @@ var _ = Describe("The example ClusterClass", Ordered, func() {
 	})
 
 	It("gives a ScheduledMachine the patches of the class, the taints of its pool and its own label", func() {
+		batch := expectations.MachineDeployment(ctx, env.Client, example, "batch")
+		unpatched := batch(Default).Spec.Template.Spec.Bootstrap.ConfigRef
+		expectations.EditTopology(ctx, env.Client, example, expectations.Pool("batch", expectations.Override(variables.HoldUntilTainted, "true")))
+		Eventually(batch).ShouldNot(HaveField("Spec.Template.Spec.Bootstrap.ConfigRef", unpatched))
+
 		folder := GinkgoT().TempDir()
 		Expect(os.CopyFS(filepath.Join(folder, "examples"), os.DirFS(filepath.Join(root, "examples")))).To(Succeed())
 		Expect(os.Mkdir(filepath.Join(folder, "bin"), 0o700)).To(Succeed())

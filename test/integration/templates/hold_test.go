@@ -45,6 +45,7 @@ var _ = DescribeTable("The holdUntilTainted patch changes only the pools that op
 	Expect(runtime.DefaultUnstructuredConverter.FromUnstructured(objects[0].Object, cluster)).To(Succeed())
 	// md-0 has taints but does not set holdUntilTainted, like a pool that predates that variable.
 	expectations.Variable(variables.NodeTaints, "[{key: team, effect: NoSchedule}]")(&cluster.Spec.Topology)
+	expectations.Pool("scheduled", expectations.Override(variables.HoldUntilTainted, "true"))(&cluster.Spec.Topology)
 	plain, held := expectations.MachineDeployment(ctx, env.Client, cluster, "md-0"), expectations.MachineDeployment(ctx, env.Client, cluster, "scheduled")
 
 	By("creating the Cluster from the class without the patch")

@@ -186,13 +186,15 @@ func batchWorker(t *testing.T) *v1alpha1.ScheduledMachine {
 
 func TestPreviewPageShowsTheDocumentedScheduledMachine(t *testing.T) {
 	g := NewWithT(t)
-	p, err := forecast.New(inputs.Objects{ScheduledMachine: batchWorker(t)}, nil, time.Now(), "2026-10-22T10:00", 1)
+	sm := batchWorker(t)
+	sm.Spec.HoldUntilTainted = true
+	p, err := forecast.New(inputs.Objects{ScheduledMachine: sm}, nil, time.Now(), "2026-10-22T10:00", 1)
 	g.Expect(err).NotTo(HaveOccurred())
 	tab := open(t, p)
 	g.Expect(ask[string](t, tab, "document.body.innerText")).To(MatchRegexp(`(?s)09:00-18:00.*DevMachine.*5m after.*workload=batch.*holdUntilTainted`))
 	g.Expect(ask[int](t, tab, "document.querySelectorAll('.warn').length")).To(BeZero())
 	for _, scheme := range []string{"light", "dark"} {
-		screenshot(t, tab, scheme, "calendar")
+		screenshot(t, tab, scheme, "")
 	}
 }
 

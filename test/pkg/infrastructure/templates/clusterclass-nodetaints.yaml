@@ -53,6 +53,7 @@ spec:
               description: |-
                 key is the taint key. It consists of an optional DNS prefix and a slash, followed by a name of at most
                 63 characters. The prefixes used by Kubernetes, Cluster API, Aether and 5-Spot are reserved.
+                A key that ends in not-ready is not applied, because it belongs to an agent that removes it.
               maxLength: 317
               minLength: 1
               type: string
