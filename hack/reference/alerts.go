@@ -18,6 +18,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -32,7 +33,11 @@ const alertsIntro = "# Alerts\n\n" +
 	"[Monitoring](../monitoring.md#alerts) explains how to load and route these alerts. The dashboard's table Problems omits the prefix `FiveSpot`.\n" +
 	"If it shows the reason `LastWindowFailed`, the alert is `FiveSpotNodeMissing`, except for a Booking.\n\n" +
 	"The delay is the rule's `for`. It comes after any deadline of the problem itself, such as the 20 minutes that a Node has to start.\n" +
-	"Words in capitals stand for the labels and the value of an alert. Most commands need the [kubectl plugin](kubectl.md).\n"
+	"Words in capitals stand for the labels and the value of an alert. Most alerts about an object also give the command of the [kubectl plugin](kubectl.md)\n" +
+	"that shows the cause: " + statusCommand + ". Each meaning links to its runbook.\n"
+
+// statusCommand is the command in most descriptions. The page has it only in its introduction.
+const statusCommand = "`kubectl 5spot status -n NAMESPACE --cluster CLUSTER`"
 
 // alertRule is a Prometheus rule. Alert is empty for a recording rule.
 type alertRule struct {
@@ -68,16 +73,19 @@ func alertsTable(path string) (string, error) {
 	var table strings.Builder
 	table.WriteString(header("Alert", "Severity", "Delay", "Meaning and remedy"))
 	for _, a := range alerts {
-		text, err := withPlaceholders(a.Annotations["summary"]+" "+a.Annotations["description"], a.Labels)
-		if err != nil {
+		summary, summaryErr := withPlaceholders(a.Annotations["summary"], a.Labels)
+		description, descriptionErr := withPlaceholders(a.Annotations["description"], a.Labels)
+		if err := errors.Join(summaryErr, descriptionErr); err != nil {
 			return "", fmt.Errorf("%s: %w", a.Alert, err)
 		}
+		description = strings.Replace(description, "Run "+statusCommand+" to see the cause.", "", 1)
 
 		_, runbook, isInManual := strings.Cut(a.Annotations["runbook_url"], "/docs/")
 		if !isInManual {
 			return "", fmt.Errorf("%s: runbook_url must name a page in docs", a.Alert)
 		}
-		table.WriteString(row("`"+a.Alert+"`", a.Labels["severity"], cmp.Or(a.For, "None"), text+" See the [runbook](../"+runbook+")."))
+		text := strings.Join(strings.Fields("["+summary+"](../"+runbook+") "+description), " ")
+		table.WriteString(row("`"+a.Alert+"`", a.Labels["severity"], cmp.Or(a.For, "None"), text))
 	}
 	return table.String(), nil
 }

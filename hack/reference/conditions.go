@@ -35,12 +35,16 @@ var constantPackages = []string{"api/v1alpha1", "controllers/machine/remotemachi
 // documentedName matches the names of the constants that the page must list.
 var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)
 
+// sectionHeading matches the heading with which the text of a section can start.
+var sectionHeading = regexp.MustCompile(`^#+ (.*)`)
+
 // constant is a condition type, a condition reason or an Event reason. Its name is qualified with the
 // package name, unless it is declared in v1alpha1.
 type constant struct{ name, value, description string }
 
 // conditionsPage returns the reference of conditions and Events. conditionSections defines its layout, and the
-// descriptions are the doc comments of the constants. It fails if a constant appears in no section.
+// descriptions are the doc comments of the constants. A constant is described only in its first table.
+// It fails if a constant appears in no section.
 func conditionsPage() (string, error) {
 	blocks, err := readConstantBlocks()
 	if err != nil {
@@ -54,7 +58,11 @@ func conditionsPage() (string, error) {
 		}
 	}
 	unlisted, page := maps.Clone(byName), &strings.Builder{}
+	heading, describedUnder := "", map[string]string{}
 	for _, s := range conditionSections {
+		if found := sectionHeading.FindStringSubmatch(s.text); found != nil {
+			heading = found[1]
+		}
 		fmt.Fprintf(page, "%s\n\n", s.text)
 		if s.block != "" && blockOf[s.block] == nil {
 			return "", fmt.Errorf("conditionSections refers to the unknown constant %s", s.block)
@@ -71,6 +79,11 @@ func conditionsPage() (string, error) {
 				return "", fmt.Errorf("conditionSections refers to the unknown constant %s", name)
 			}
 			delete(unlisted, name)
+			if first, isRepeated := describedUnder[name]; isRepeated {
+				c.description = fmt.Sprintf("See [%s](#%s).", first, strings.NewReplacer(" ", "-", ",", "").Replace(strings.ToLower(first)))
+			} else {
+				describedUnder[name] = heading
+			}
 			page.WriteString(row("`"+c.value+"`", c.description))
 		}
 		page.WriteString("\n")

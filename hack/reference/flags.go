@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"os/exec"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -33,13 +34,23 @@ var lineBreak = regexp.MustCompile(`\s*\n\s*`)
 // defaultSuffix matches the default value at the end of the description of a flag.
 var defaultSuffix = regexp.MustCompile(` \(default (.*)\)$`)
 
+// libraryFlag matches the names of the flags of Kubernetes' libraries whose descriptions the page shortens.
+var libraryFlag = regexp.MustCompile(`^(tls|log-json|log-text)-`)
+
+// flag is a row of the reference.
+type flag struct{ name, value, description string }
+
+func (f flag) cells() []string {
+	return []string{"`--" + f.name + "`", f.value, f.description}
+}
+
 // flagsPage returns the flag reference, which it builds from the --help output of each binary and subcommand.
 func flagsPage() (string, error) {
 	page := &strings.Builder{}
 	page.WriteString(`# Flags
 
 This page lists the command-line flags of each binary. If you install with clusterctl, set the common manager flags through
-[variables](../operations/configuration.md#clusterctl-variables).
+[variables](../operations/configuration.md#clusterctl-variables). The manager's help has the details of the flags for TLS and for log streams.
 `)
 	for _, program := range []struct{ name, dir string }{
 		{"manager", "."},
@@ -47,39 +58,79 @@ This page lists the command-line flags of each binary. If you install with clust
 		{"aether-guard", "./agent/cmd/aether-guard"},
 		{"kubectl 5spot", "./cmd/kubectl-5spot"},
 	} {
-		if err := writeFlags(page, program.name, "run", program.dir); err != nil {
+		flags, commands, err := readHelp(program.dir)
+		if err != nil {
 			return "", err
+		}
+		fmt.Fprintf(page, "\n## %s\n\n%s", program.name, header("Flag", "Default", "Description"))
+		for _, f := range flags {
+			page.WriteString(row(f.cells()...))
+		}
+		if len(commands) > 0 {
+			if err := writeCommandFlags(page, program.name, program.dir, commands); err != nil {
+				return "", err
+			}
 		}
 	}
 	return page.String(), nil
 }
 
-// writeFlags writes a table of a program's flags, and one for each of its commands.
-func writeFlags(page *strings.Builder, program string, run ...string) error {
-	output, err := exec.Command("go", append(run, "--help")...).CombinedOutput()
-	if err != nil {
-		return fmt.Errorf("running %s --help: %w: %s", program, err, output)
+// writeCommandFlags writes one table for all commands of a program, in which commands share the row of an identical flag.
+// doctest.Rows expands such a row to one for each command.
+func writeCommandFlags(page *strings.Builder, program, dir string, commands []string) error {
+	var all []flag
+	commandsOf := map[flag][]string{}
+	for _, command := range commands {
+		flags, _, err := readHelp(dir, command)
+		if err != nil {
+			return err
+		}
+		for _, f := range flags {
+			if commandsOf[f] == nil {
+				all = append(all, f)
+			}
+			commandsOf[f] = append(commandsOf[f], command)
+		}
 	}
+	slices.SortStableFunc(all, func(a, b flag) int { return strings.Compare(a.name, b.name) })
+
+	fmt.Fprintf(page, "\n### Flags of the commands\n\n<!-- table-id: %s COMMAND -->\n\n%s", program, header("Flag", "Default", "Description", "Commands"))
+	for _, f := range all {
+		page.WriteString(row(append(f.cells(), strings.Join(commandsOf[f], ", "))...))
+	}
+	return nil
+}
+
+// readHelp returns the flags and the subcommands in the help of the program in dir, or of one of its commands.
+func readHelp(dir string, command ...string) (flags []flag, commands []string, err error) {
+	args := slices.Concat([]string{"run", dir}, command, []string{"--help"})
+	output, err := exec.Command("go", args...).CombinedOutput()
+	if err != nil {
+		return nil, nil, fmt.Errorf("running go %s: %w: %s", strings.Join(args, " "), err, output)
+	}
+
 	// Global flags are listed only for the root command.
 	help, _, _ := strings.Cut(string(output), "\nGlobal Flags:")
-	fmt.Fprintf(page, "\n## %s\n\n", program)
-	page.WriteString(header("Flag", "Default", "Description"))
 	for _, found := range flagHelp.FindAllStringSubmatch(help, -1) {
 		name, description, value := found[1], lineBreak.ReplaceAllString(strings.TrimSpace(found[2]), "<br>"), ""
 		if suffix := defaultSuffix.FindStringSubmatch(description); suffix != nil {
 			value = "`" + strings.Trim(suffix[1], `"`) + "`"
 			description = strings.TrimSuffix(description, suffix[0])
 		}
-		page.WriteString(row("`--"+name+"`", value, sentence(description)))
+		if name == "help" { // Cobra's description names the command, so no two commands would share the row.
+			description = "Print the help"
+		} else if libraryFlag.MatchString(name) {
+			description, _, _ = strings.Cut(description, ". ")
+		}
+		flags = append(flags, flag{name, value, sentence(description)})
 	}
-	_, commands, _ := strings.Cut(help, "\nAvailable Commands:\n")
-	commands, _, _ = strings.Cut(commands, "\n\n")
-	for line := range strings.Lines(commands) {
-		if command := strings.Fields(line)[0]; command != "help" {
-			if err := writeFlags(page, program+" "+command, append(run, command)...); err != nil {
-				return err
-			}
+
+	_, list, _ := strings.Cut(help, "\nAvailable Commands:\n")
+	list, _, _ = strings.Cut(list, "\n\n")
+	for line := range strings.Lines(list) {
+		if name := strings.Fields(line)[0]; name != "help" {
+			commands = append(commands, name)
 		}
 	}
-	return nil
+	return flags, commands, nil
 }

@@ -97,12 +97,33 @@ func writeMarkers(page *strings.Builder) error {
 			return err
 		}
 	}
-	page.WriteString(header("Resource", "Verbs", "Purpose"))
-	for _, resource := range slices.Sorted(maps.Keys(permissions)) {
-		p := permissions[resource]
-		page.WriteString(row(resource, strings.Join(p.verbs, ", "), strings.Join(p.purposes, "<br>")))
-	}
+	writePermissions(page, permissions)
 	return nil
+}
+
+// writePermissions writes a row for each resource. A purpose that several resources share gets a row in a second table.
+func writePermissions(page *strings.Builder, permissions map[string]permission) {
+	resources, resourcesFor := slices.Sorted(maps.Keys(permissions)), map[string][]string{}
+	for _, resource := range resources {
+		name, _, _ := strings.Cut(resource, " ")
+		for _, purpose := range permissions[resource].purposes {
+			resourcesFor[purpose] = appendMissing(resourcesFor[purpose], name)
+		}
+	}
+	isShared := func(purpose string) bool { return len(resourcesFor[purpose]) > 1 }
+
+	page.WriteString(header("Resource", "Verbs", "Purpose, besides the [shared ones](#shared-purposes)"))
+	for _, resource := range resources {
+		p := permissions[resource]
+		page.WriteString(row(resource, strings.Join(p.verbs, ", "), strings.Join(slices.DeleteFunc(p.purposes, isShared), "<br>")))
+	}
+
+	page.WriteString("\n### Shared purposes\n\n" + header("Purpose", "Resources"))
+	for _, purpose := range slices.Sorted(maps.Keys(resourcesFor)) {
+		if isShared(purpose) {
+			page.WriteString(row(purpose, strings.Join(resourcesFor[purpose], ", ")))
+		}
+	}
 }
 
 // readMarkers adds the RBAC markers of a Go file to permissions. Consecutive markers share the comment above them.
@@ -192,8 +213,9 @@ func writeRoles(page *strings.Builder, file string) error {
 		err = rules.VisitElements(func(rule *yaml.RNode) error {
 			if comment := rule.YNode().HeadComment; comment != "" {
 				purpose = strings.ReplaceAll(strings.TrimPrefix(comment, "# "), "\n# ", " ")
-			}
-			if purpose == "" {
+			} else if purpose != "" {
+				purpose = "As above"
+			} else {
 				return fmt.Errorf("a rule of %s needs a comment that explains its purpose", object.GetName())
 			}
 			list := func(field string) string {

@@ -176,3 +176,8 @@ func TestKindConfigurationMountsDockerSocket(t *testing.T) {
 	g.Expect(page.Commands).To(ContainElement(HaveField("Line", "kind create cluster --config kind.yaml")))
 	g.Expect(page.Manifests["kind.yaml"]).To(ContainSubstring("hostPath: /var/run/docker.sock, containerPath: /var/run/docker.sock"))
 }
+
+func TestRowsExpandsTheRowOfAFlagThatCommandsShare(t *testing.T) {
+	const page = "## lamp\n| `--watts` | `60` | Power. |\n<!-- table-id: lamp COMMAND -->\n| `--after` | `1s` | Delay. | on, off |\n"
+	NewWithT(t).Expect(doctest.Rows(page, 2)).To(Equal(map[string]string{"lamp: --watts": "60", "lamp on: --after": "1s", "lamp off: --after": "1s"}))
+}

@@ -29,6 +29,7 @@ import (
 // Rows returns the first columns of the tables of a reference page. Each key is "table ID: first cell", and the value
 // holds the remaining cells. The ID of a table is its second-level heading, unless a table-id comment precedes the
 // table. That comment lets a heading change without changing the keys that hack/compatibility compares.
+// If the ID ends in COMMAND, a row stands for one row of each command that its last cell lists.
 func Rows(text string, columns int) map[string]string {
 	rows, tableID := map[string]string{}, ""
 	for line := range strings.Lines(text) {
@@ -37,8 +38,16 @@ func Rows(text string, columns int) map[string]string {
 		} else if id, found := strings.CutPrefix(line, "<!-- table-id: "); found {
 			tableID = strings.TrimSuffix(id, " -->\n")
 		} else if strings.HasPrefix(line, "| `") {
-			cells := strings.Split(strings.ReplaceAll(line[len("| "):], "`", ""), " | ")[:columns]
-			rows[tableID+": "+cells[0]] = strings.TrimSpace(strings.Join(cells[1:], " "))
+			cells := strings.Split(strings.ReplaceAll(line[len("| "):], "`", ""), " | ")
+			value := strings.TrimSpace(strings.Join(cells[1:columns], " "))
+			program, isShared := strings.CutSuffix(tableID, "COMMAND")
+			if !isShared {
+				rows[tableID+": "+cells[0]] = value
+				continue
+			}
+			for command := range strings.SplitSeq(strings.TrimRight(cells[len(cells)-1], " |\n"), ", ") {
+				rows[program+command+": "+cells[0]] = value
+			}
 		}
 	}
 	return rows
