@@ -19,17 +19,24 @@ limitations under the License.
 package operations_test
 
 import (
+	"path/filepath"
+	"regexp"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/crds"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
 var _ = It("The changelog's command lists the objects that need a step for v0.1.16, and no others", func() {
@@ -84,4 +91,58 @@ var _ = It("The changelog's command lists the objects that need a step for v0.1.
 		"AetherAddon surge has a patch that the workload cluster may reject",
 		"MachineDeployment office reports ProviderSkipsDrain",
 	))
+})
+
+// commandAfterUpgrade returns the command of a row under "After" in a section of the changelog.
+func commandAfterUpgrade(version, prefix string) string {
+	GinkgoHelper()
+	_, after, _ := strings.Cut(must(doctest.ReadSection("CHANGELOG.md", version)).Text, "\n### After\n")
+	after, _, _ = strings.Cut(after, "\n### ")
+	commands := regexp.MustCompile("`("+prefix+" [^`]+)`").FindAllStringSubmatch(after, -1)
+	Expect(commands).To(HaveLen(1))
+	return commands[0][1]
+}
+
+var _ = It("The changelog's commands for v0.1.16 work at their stated moments, starting with the CRDs of v0.1.15", func() {
+	start(environment.Options{})
+	sources := filepath.Join(dir, "earlier")
+	Expect(released.Unpack(ctx, "v0.1.15", sources)).To(Succeed())
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	run("sed 's/system-scheduledmachine-gaps/caap5spot-&/' earlier/config/admission/gaps.yaml | kubectl apply -f -")
+
+	// expectDefault waits until the API server gives a new ScheduledMachine this drain timeout.
+	expectDefault := func(timeout string) {
+		GinkgoHelper()
+		Eventually(func(g Gomega) {
+			probe := environment.ScheduledMachine(clusterName, "probe")
+			g.Expect(env.Client.Create(ctx, probe, client.DryRunAll)).To(Succeed())
+			g.Expect(probe.Spec.NodeDrainTimeout).To(Equal(timeout))
+		}).Should(Succeed())
+	}
+	expectDefault("5m")
+	sm := create(env.Client, environment.ScheduledMachine(clusterName, "defaulted"))
+	timeouts := func(g Gomega) []string {
+		spec := expectations.Get(ctx, env.Client, sm)(g).Spec
+		return []string{spec.NodeDrainTimeout, spec.NodeVolumeDetachTimeout}
+	}
+	removeTimeouts := strings.Replace(commandAfterUpgrade("v0.1.16", "kubectl patch"), "NAME", sm.Name, 1)
+
+	By("listing the objects before the upgrade")
+	run("ln -s " + must(binaries.Repository()) + "/hack .")
+	list := must(doctest.Scripts("CHANGELOG.md", "v0.1.16"))[0]
+	Expect(outputOf(list)).To(ContainSubstring("/defaulted has the drain timeout 5m"))
+
+	By("removing the timeouts too early")
+	run(removeTimeouts)
+	Expect(timeouts(Default)).To(HaveExactElements("5m", "30m"))
+
+	By("taking the steps after the upgrade")
+	Expect(crds.Install(ctx, env.Management.Config(), config.CRDs()...)).To(Succeed())
+	expectDefault("")
+	Expect(timeouts(Default)).To(HaveExactElements("5m", "30m"))
+	run(removeTimeouts)
+	Expect(timeouts(Default)).To(HaveExactElements("", ""))
+	Expect(outputOf(list)).To(BeEmpty())
+	run(commandAfterUpgrade("v0.1.16", "kubectl delete"))
+	Expect(outputOf("kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("gaps"))
 })
