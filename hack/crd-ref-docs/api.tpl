@@ -24,9 +24,11 @@ Kinds in `{{ .GroupVersionString }}`:
 {{- /* A type that no field has is only inlined, so its fields appear in other tables. */}}
 {{- if or .GVK (hasKey $linked $anchor) }}
 ## {{ .Name }}
-
+{{- /* The heading already says as much as such a sentence. */}}
+{{ if not (regexMatch `^\w+ is the (desired|observed) state of (an? \w+|Aether in one Cluster)\.$` (trim .Doc)) }}
 {{ .Doc }}
-{{ if .GVK }}
+{{ end }}
+{{- if .GVK }}
 {{ range .Members }}{{ if ne .Name "metadata" }}- `{{ .Name }}`: {{ markdownRenderType .Type }}
 {{- with regexReplaceAll `^[^.]*\.\s*` (markdownRenderFieldDoc .Doc | replace "<br />" " ") "" }}. {{ . }}{{ end }}
 {{ end }}{{ end }}
@@ -55,6 +57,7 @@ Kinds in `{{ .GroupVersionString }}`:
 {{- define "description" -}}
 {{- $doc := markdownRenderFieldDoc (last .) | replace "<br />" " " | trim -}}
 {{- $rest := regexReplaceAll (printf "^%s (is |are |means that )?" (first .)) $doc "" -}}
+{{- if contains " means that " $doc }}{{ $rest = regexReplaceAll `, (or|and) that ` $rest ", $1 " }}{{ end -}}
 {{- if regexMatch `^(of|to) ` $rest }}{{ $doc }}{{ else if and (ne $rest $doc) (regexMatch `^[a-z]+[ ,]` $rest) }}{{ substr 0 1 $rest | upper }}{{ substr 1 -1 $rest }}{{ else }}{{ $rest }}{{ end -}}
 {{- end -}}
 

@@ -65,7 +65,7 @@ func IsHeldAutomatically(node *corev1.Node) bool {
 func IsHeldOnRequest(node *corev1.Node) bool { return IsHeld(node) && !IsHeldAutomatically(node) }
 
 // WasApplied reports whether [Apply] has ever written the Node. Every apply sets the applied-taints
-// annotation, even one that only removes the holdUntilTainted startup taint, so the result survives a
+// annotation, even one that only removes the pending taint, so the result survives a
 // manager restart.
 func WasApplied(node *corev1.Node) bool {
 	_, found := node.Annotations[v1alpha1.AppliedTaintsAnnotation]

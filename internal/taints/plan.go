@@ -77,7 +77,7 @@ type Plan struct {
 
 // Options prevent a plan from removing the provider's own temporary taints.
 type Options struct {
-	// KeepPending prevents the removal of the holdUntilTainted startup taint, which is normally removed once the
+	// KeepPending prevents the removal of the pending taint, which is normally removed once the
 	// Node has all desired taints.
 	KeepPending bool
 	// KeepClosing prevents the removal of the taint that keeps new Pods off the Node while its Machine is
@@ -98,7 +98,7 @@ func ForWithOptions(node *corev1.Node, desired []v1alpha1.NodeTaint, options Opt
 	p := Plan{RecordError: err}
 	declared := p.addDeclared(index, desired)
 
-	// Keep the holdUntilTainted startup taint if any declared taint cannot be applied. Otherwise, Pods that do
+	// Keep the pending taint if any declared taint cannot be applied. Otherwise, Pods that do
 	// not tolerate the declared taint could be scheduled on the Node. The automatic hold never costs capacity, so it ends anyway.
 	hasConflict := func(t v1alpha1.NodeTaint) bool { return index.lookup(t).matchRule().Conflict != "" }
 	staysIncomplete := len(p.Refused) > 0 || slices.ContainsFunc(declared, hasConflict)

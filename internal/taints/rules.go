@@ -128,7 +128,7 @@ var Rules = []Rule{
 	},
 	{
 		Name:   "StillNeeded",
-		When:   "The taint still has to keep new Pods off the Node. This applies to the `holdUntilTainted` taint while a declared taint cannot be applied, the pool's taints are incomplete, or a NodeGate or a shutdown has yet to add its taint. It applies to `5spot.finos.org/closing` while the Machine is shutting down.",
+		When:   "The taint still has to keep new Pods off the Node. This applies to the pending taint while a declared taint cannot be applied, the pool's taints are incomplete, or a NodeGate or a shutdown has yet to add its taint. It applies to `5spot.finos.org/closing` while the Machine is shutting down.",
 		List:   Keep,
 		Record: GiveUp,
 		Owner:  Ours,
@@ -136,7 +136,7 @@ var Rules = []Rule{
 	},
 	{
 		Name:   "Released",
-		When:   "The taint is the pending taint of `holdUntilTainted`, and the Node has every declared taint after this write.",
+		When:   "The taint is the pending taint, and the Node has every declared taint after this write.",
 		List:   Remove,
 		Record: GiveUp,
 		Owner:  Ours,

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package heldnodes warns about Nodes that keep the holdUntilTainted startup taint because no controller works on
+// Package heldnodes warns about Nodes that keep the pending taint because no controller works on
 // them. The NodeHeld condition cannot report such a Node, because only the controller that removes the taint sets
 // it. This package never writes a Node.
 package heldnodes

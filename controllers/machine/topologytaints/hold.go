@@ -27,7 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
-// expectsHold reports whether to warn if the Machine's Node lacks the holdUntilTainted startup taint. The variable
+// expectsHold reports whether to warn if the Machine's Node lacks the pending taint. The variable
 // affects only workers, and a Node that was in use before the variable was set never had the taint.
 func expectsHold(cluster *clusterv1.Cluster, ref variables.Pool, machine *clusterv1.Machine) bool {
 	if ref.Kind == variables.ControlPlane || !variables.HoldsUntilTainted(cluster, ref) {
