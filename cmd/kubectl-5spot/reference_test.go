@@ -49,8 +49,26 @@ func referenceFleet() *fleetfixture.Fleet {
 func TestCommandsPrintTheOutputOnTheReferencePage(t *testing.T) {
 	page, err := doctest.Read("docs/reference/kubectl.md")
 	NewWithT(t).Expect(page.Commands, err).NotTo(BeEmpty())
+	expectOutputs(t, page.Commands)
+}
+
+func TestErrorsAboutASelectionGiveTheRemedy(t *testing.T) {
+	expectOutputs(t, []doctest.Command{{
+		Line: "kubectl 5spot stop md/training",
+		Output: `error: training is a pool's name in a Cluster's topology, but the command needs the name of its object:
+			in Cluster dev-1, use md/dev-1-training-x7k2p
+			in Cluster dev-2, use md/dev-2-training-x7k2p`,
+	}, {
+		Line:   "kubectl 5spot stop cluster -l env=dev -l team=a",
+		Output: `error: --selector takes one value: to require all labels, write -l "env=dev,team=a"`,
+	}})
+}
+
+// expectOutputs runs each command against referenceFleet, and compares its whole output.
+func expectOutputs(t *testing.T, commands []doctest.Command) {
+	t.Helper()
 	plugintest.LogInToFleet(t, referenceFleet())
-	for _, command := range page.Commands {
+	for _, command := range commands {
 		t.Run(command.Line, func(t *testing.T) {
 			args := strings.Fields(strings.TrimPrefix(command.Line, "kubectl 5spot"))
 			out, err := plugin.WithInput(strings.NewReader("no")).Execute(t, args...)

@@ -34,6 +34,8 @@ import (
 const (
 	providersPage    = "docs/how-to/providers.md"
 	k0smotronExample = "examples/providers/k0smotron.yaml"
+	dataDirExample   = "examples/providers/k0smotron-data-dir.yaml"
+	kubeadmExample   = "examples/providers/k0smotron-kubeadm.yaml"
 
 	aetherDropIn = "etc/cni/net.d/network/zz-" + agent.PluginType + ".conf"
 	aetherEntry  = "etc/cni/net.d/" + agent.EntryFile
@@ -108,11 +110,7 @@ func expectSafeToEmbed(g Gomega, commands []string) {
 }
 
 func TestRemoteMachineCommandsLetAHostJoinWhateverItsLastWindowLeft(t *testing.T) {
-	const (
-		otherDir      = "Use another data directory"
-		otherProvider = "Use another bootstrap provider"
-	)
-	args := documentedList(t, providersPage, otherDir, "args")
+	args := documentedList(t, dataDirExample, "", "args")
 	dataDir := strings.TrimPrefix(args[0], "--data-dir=")
 
 	for name, row := range map[string]struct {
@@ -123,13 +121,13 @@ func TestRemoteMachineCommandsLetAHostJoinWhateverItsLastWindowLeft(t *testing.T
 		"the example": {k0s, documentedList(t, k0smotronExample, "", "preK0sCommands"), defaultCleanUp},
 		"another data directory": {
 			k0sWith(dataDir),
-			documentedList(t, providersPage, otherDir, "preK0sCommands"),
-			documentedList(t, providersPage, otherDir, "cleanUpCommands"),
+			documentedList(t, dataDirExample, "", "preK0sCommands"),
+			documentedList(t, dataDirExample, "", "cleanUpCommands"),
 		},
 		"kubeadm": {
 			kubeadm,
-			documentedList(t, providersPage, otherProvider, "preKubeadmCommands"),
-			documentedList(t, providersPage, otherProvider, "cleanUpCommands"),
+			documentedList(t, kubeadmExample, "", "preKubeadmCommands"),
+			documentedList(t, kubeadmExample, "", "cleanUpCommands"),
 		},
 	} {
 		expectJoin := func(h fakeHost) {
@@ -186,7 +184,7 @@ func TestManifestsWithAResetWarnInAComment(t *testing.T) {
 			}
 		}
 	}
-	g.Expect(files).To(ContainElements(providersPage, lendHosts, k0smotronExample))
+	g.Expect(files).To(ContainElements(lendHosts, k0smotronExample, dataDirExample, kubeadmExample))
 }
 
 // These commands are for any infrastructure. With Ignition, k0smotron repeats them at each boot. Pods would end if the

@@ -27,7 +27,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
 )
 
-// followExample saves the manifests of a page, runs the commands of a section, and expects the page to show their whole
+const sessions = "test/integration/quickstart/testdata/sessions.md"
+
+// followExample saves the manifests of a page, runs the commands of a section of sessions, and expects their whole
 // output. An ellipsis replaces only text within one line, so that a new line in the output fails.
 func followExample(pageName, heading string) {
 	GinkgoHelper()
@@ -35,8 +37,9 @@ func followExample(pageName, heading string) {
 	Expect(err).NotTo(HaveOccurred())
 	Expect(page.Save(directory)).To(Succeed())
 
-	section, err := doctest.ReadSection(pageName, heading)
+	section, err := doctest.ReadSection(sessions, heading)
 	Expect(err).NotTo(HaveOccurred())
+	Expect(section.Save(directory)).To(Succeed())
 	Expect(section.Commands).NotTo(BeEmpty())
 
 	for _, command := range section.Commands {
@@ -47,13 +50,13 @@ func followExample(pageName, heading string) {
 	}
 }
 
-var _ = Describe("The page of ScheduledMachine shows the output of the commands that", func() {
+var _ = Describe("A ScheduledMachine gives the expected output for the commands that", func() {
 	const page = "docs/api/scheduledmachine.md"
 
 	It("start a host and turn it off", func() {
 		DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine night-worker") })
 
-		followExample(page, "Try it in the demo")
+		followExample(page, "Start a host")
 		Expect(warningsAbout("night-worker")).To(BeEmpty())
 
 		followExample(page, "Turn a host off")
@@ -67,7 +70,7 @@ var _ = Describe("The page of ScheduledMachine shows the output of the commands 
 	})
 })
 
-var _ = It("The page of Node taints shows the output of the commands that check the taints of a pool", func() {
+var _ = It("The manifest on the page of Node taints taints a pool, and the plugin lists that taint", func() {
 	DeferCleanup(func() {
 		admin.Runs("kubectl delete scheduledpool taints-only")
 		// Other specs list all Nodes that the provider manages, so wait until this Node is no longer one of them.
@@ -75,11 +78,11 @@ var _ = It("The page of Node taints shows the output of the commands that check 
 			` -o jsonpath='{.items[*].status.conditions[?(@.type=="NodeTainted")].type}'`, `^$`)
 	})
 
-	followExample("docs/api/node-taints.md", "Check the taints")
+	followExample("docs/api/node-taints.md", "Check the taints of a pool")
 })
 
-var _ = It("The page of NodeGate shows the output of the commands that gate and release a Node", func() {
+var _ = It("A NodeGate gates a new host of the demo, and releases it once its condition is set", func() {
 	DeferCleanup(func() { admin.Runs("kubectl delete scheduledmachine/first nodegate/driver") })
 
-	followExample("docs/api/nodegate.md", "Try it in the demo")
+	followExample("docs/api/nodegate.md", "Gate and release a Node")
 })

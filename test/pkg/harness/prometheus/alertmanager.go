@@ -18,13 +18,11 @@ package prometheus
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 
 	"sigs.k8s.io/yaml"
 
@@ -56,24 +54,20 @@ func Amtool(ctx context.Context, out io.Writer, args ...string) (*exec.Cmd, erro
 	return exec.CommandContext(ctx, command[0], append(command[1:], args...)...), nil
 }
 
-// DocumentedRouting returns Alertmanager's configuration from the Helm values in docs/monitoring.md.
+// DocumentedRouting returns Alertmanager's configuration from the Helm values to which docs/monitoring.md links.
 func DocumentedRouting() ([]byte, error) {
 	root, err := binaries.Repository()
 	if err != nil {
 		return nil, err
 	}
-	page, err := os.ReadFile(filepath.Join(root, "docs", "monitoring.md"))
+	file, err := os.ReadFile(filepath.Join(root, "templates", "metrics", "alertmanager-values.yaml"))
 	if err != nil {
 		return nil, err
-	}
-	block := regexp.MustCompile("(?s)### Route alerts\n.*?```yaml\n(.*?)```").FindSubmatch(page)
-	if block == nil {
-		return nil, errors.New("docs/monitoring.md has no values under the heading Route alerts")
 	}
 	var values struct {
 		Alertmanager struct{ Config map[string]any }
 	}
-	if err := yaml.Unmarshal(block[1], &values); err != nil {
+	if err := yaml.Unmarshal(file, &values); err != nil {
 		return nil, err
 	}
 	return yaml.Marshal(values.Alertmanager.Config)
