@@ -110,17 +110,20 @@ var _ = It("The changelog's commands for v0.1.16 work at their stated moments, s
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 	run("sed 's/system-scheduledmachine-gaps/caap5spot-&/' earlier/config/admission/gaps.yaml | kubectl apply -f -")
 
+	withoutTimeouts := func(sm *v1alpha1.ScheduledMachine) {
+		sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "", ""
+	}
 	// expectDefault waits until the API server gives a new ScheduledMachine this drain timeout.
 	expectDefault := func(timeout string) {
 		GinkgoHelper()
 		Eventually(func(g Gomega) {
-			probe := environment.ScheduledMachine(clusterName, "probe")
+			probe := environment.ScheduledMachine(clusterName, "probe", withoutTimeouts)
 			g.Expect(env.Client.Create(ctx, probe, client.DryRunAll)).To(Succeed())
 			g.Expect(probe.Spec.NodeDrainTimeout).To(Equal(timeout))
 		}).Should(Succeed())
 	}
 	expectDefault("5m")
-	sm := create(env.Client, environment.ScheduledMachine(clusterName, "defaulted"))
+	sm := create(env.Client, environment.ScheduledMachine(clusterName, "defaulted", withoutTimeouts))
 	timeouts := func(g Gomega) []string {
 		spec := expectations.Get(ctx, env.Client, sm)(g).Spec
 		return []string{spec.NodeDrainTimeout, spec.NodeVolumeDetachTimeout}
