@@ -38,6 +38,9 @@ var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)
 // sectionHeading matches the heading with which the text of a section can start.
 var sectionHeading = regexp.MustCompile(`^#+ (.*)`)
 
+// aboutMessage matches a sentence that only says that the message has the details, which the introduction says of all.
+var aboutMessage = regexp.MustCompile(` The message (contains|quotes|gives|has) the (error|cause|reason|remedy)\.`)
+
 // constant is a condition type, a condition reason or an Event reason. Its name is qualified with the
 // package name, unless it is declared in v1alpha1.
 type constant struct{ name, value, description string }
@@ -154,7 +157,7 @@ func parseConstants(pkg string, group *ast.GenDecl) ([]constant, error) {
 		for _, prefix := range []string{":", " means that ", " is "} {
 			description = strings.TrimPrefix(description, prefix)
 		}
-		block = append(block, constant{name: strings.TrimPrefix(pkg+"."+name, "v1alpha1."), value: text, description: sentence(description)})
+		block = append(block, constant{name: strings.TrimPrefix(pkg+"."+name, "v1alpha1."), value: text, description: aboutMessage.ReplaceAllString(sentence(description), "")})
 	}
 	return block, nil
 }

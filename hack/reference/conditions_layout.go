@@ -33,7 +33,7 @@ type section struct {
 var conditionSections = []section{{
 	text: "# Conditions and Events\n\n" +
 		"This page lists the conditions, condition reasons and Event reasons of each kind. `kubectl describe` shows them for\n" +
-		"an object, and the [kubectl plugin](kubectl.md) summarizes them.\n" +
+		"an object, and the [kubectl plugin](kubectl.md) summarizes them. A message gives the cause, and quotes any error.\n" +
 		"To diagnose a problem by its symptom, see [Troubleshooting](../troubleshooting.md).",
 }, {
 	text: "## ScheduledMachine\n\n" +
