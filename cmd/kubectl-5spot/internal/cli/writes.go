@@ -59,13 +59,18 @@ func (f Factory) Progress(cmd *cobra.Command) Progress {
 // runs during the loop's body. If the cluster is unreachable, each further batch would wait for the same timeout, so the
 // remaining objects all get the same error.
 func WriteAll[T any](p Progress, objects []T, write func(T) error) iter.Seq2[T, error] {
+	return WriteInBatches(p, BatchSize, objects, write)
+}
+
+// WriteInBatches is like [WriteAll] with another size of the batches.
+func WriteInBatches[T any](p Progress, size int, objects []T, write func(T) error) iter.Seq2[T, error] {
 	return func(yield func(T, error) bool) {
 		var skipped error
 		done := 0
 		count := &writeCount{out: p.Out, total: len(objects), ticker: p.Clock.NewTicker(countInterval)}
 		defer count.ticker.Stop()
 
-		for batch := range slices.Chunk(objects, BatchSize) {
+		for batch := range slices.Chunk(objects, size) {
 			errs := slices.Repeat([]error{skipped}, len(batch))
 			if skipped == nil {
 				count.printDuring(func() {

@@ -31,7 +31,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -188,7 +187,7 @@ func (p *plan) neededPermissions() (needed []authorizationv1.ResourceAttributes)
 func findMissingPermissions(ctx context.Context, c client.Writer, p *plan) ([]string, error) {
 	all := p.neededPermissions()
 	missing, errs := make([]string, len(all)), make([]error, len(all))
-	parallel.Each(slices.All(all), cli.BatchSize, func(i int, needed authorizationv1.ResourceAttributes) {
+	parallel.Each(slices.All(all), parallelRequests, func(i int, needed authorizationv1.ResourceAttributes) {
 		review := &authorizationv1.SelfSubjectAccessReview{Spec: authorizationv1.SelfSubjectAccessReviewSpec{ResourceAttributes: &needed}}
 		errs[i] = c.Create(ctx, review)
 		if !review.Status.Allowed {

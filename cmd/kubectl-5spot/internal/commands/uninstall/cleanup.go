@@ -17,6 +17,7 @@ limitations under the License.
 package uninstall
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,12 +78,8 @@ func (f *fleet) poolSchedules() []client.Object {
 func (r *run) keepPoolTaints(ctx context.Context) error {
 	nothing := func(*fleet) []client.Object { return nil }
 	return r.repeatPass(ctx, nothing, func(ctx context.Context, p *pass) error {
-		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.skipped()) {
-			if err := p.editNodes(ctx, w, disownTaints); err != nil {
-				return err
-			}
-		}
-		return nil
+		nodes := p.markedNodes(r.readWorkloads(ctx, p.fleet, r.plan.skipped()))
+		return writeAll(p.progress, "cleaning", nodes, func(n markedNode) error { return p.editNode(ctx, n, disownTaints) })
 	})
 }
 
@@ -96,10 +93,9 @@ func (r *run) cleanUp(ctx context.Context) error {
 		if err := p.unschedulePools(ctx); err != nil {
 			return err
 		}
-		for _, w := range r.readWorkloads(ctx, p.fleet, r.plan.skipped()) {
-			if err := p.unmarkNodes(ctx, w); err != nil {
-				return err
-			}
+		nodes := p.markedNodes(r.readWorkloads(ctx, p.fleet, r.plan.skipped()))
+		if err := p.unmarkNodes(ctx, nodes); err != nil {
+			return err
 		}
 		return p.unmarkObjects(ctx, r.plan.givenUp)
 	})
@@ -112,15 +108,20 @@ func (r *run) cleanUp(ctx context.Context) error {
 // removeHandOvers removes the annotation with which users hand a size over. It does not check again, because a topology
 // or a tool restores the annotation until the user removes it from the manifest.
 func (r *run) removeHandOvers(ctx context.Context) error {
-	l := &lister{client: r.Management}
-	// Cluster API copies the annotation from a MachineDeployment to its MachineSets, so these come last.
-	for _, o := range items[client.Object](ctx, l, &clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}, &clusterv1.MachineSetList{}) {
-		_, err := edit(ctx, r.Management, o, fieldManager, func() { delete(o.GetAnnotations(), v1alpha1.ReplicasOwnerAnnotation) })
-		if err != nil {
-			return fmt.Errorf("cleaning %w", err)
-		}
+	removeFrom := func(lists ...client.ObjectList) error {
+		l := &lister{client: r.Management}
+		err := writeAll(r.Progress, "cleaning", items[client.Object](ctx, l, lists...), func(o client.Object) error {
+			_, err := edit(ctx, r.Management, o, fieldManager, func() { delete(o.GetAnnotations(), v1alpha1.ReplicasOwnerAnnotation) })
+			return err
+		})
+		return cmp.Or(l.err, err)
 	}
-	return l.err
+
+	if err := removeFrom(&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}); err != nil {
+		return err
+	}
+	// Cluster API copies the annotation from a MachineDeployment to its MachineSets, so these come last.
+	return removeFrom(&clusterv1.MachineSetList{})
 }
 
 // checkAgain asks for another pass, unless the manager would keep marking the objects of the Cluster.
@@ -171,32 +172,50 @@ func (p *pass) unmarkObjects(ctx context.Context, givenUp sets.Set[client.Object
 	})
 }
 
-func (p *pass) unmarkNodes(ctx context.Context, w *workloadCluster) error {
-	for _, node := range w.nodes {
-		if taints.IsLeftBehind(node) {
-			return errors.New(describeLeftBehind(w.cluster, node.Name))
-		}
-		if err := deleteReclaimConfig(ctx, w.client, node); err != nil {
-			return fmt.Errorf("cleaning %s: %w", describe(w.cluster), err)
-		}
-	}
-	return p.editNodes(ctx, w, unmarkNode)
+// markedNode is a Node that has an annotation, label or taint of this provider, with its Cluster.
+type markedNode struct {
+	*workloadCluster
+	node *corev1.Node
 }
 
-// editNodes applies a change to each marked Node of a Cluster, or waits for that Cluster.
-func (p *pass) editNodes(ctx context.Context, w *workloadCluster, change func(*corev1.Node, *clusterv1.Machine)) error {
-	if w.err != nil {
-		p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
-		return nil
+// markedNodes returns the marked Nodes of all Clusters, and makes the step wait for the unreachable Clusters.
+func (p *pass) markedNodes(workloads []*workloadCluster) (all []markedNode) {
+	for _, w := range workloads {
+		if w.err != nil {
+			p.pending = append(p.pending, fmt.Sprintf("%s, which is unreachable: %v", describe(w.cluster), w.err))
+			continue
+		}
+		for _, node := range w.nodes {
+			all = append(all, markedNode{w, node})
+		}
+	}
+	return all
+}
+
+func (p *pass) unmarkNodes(ctx context.Context, nodes []markedNode) error {
+	for _, n := range nodes {
+		if taints.IsLeftBehind(n.node) {
+			return errors.New(describeLeftBehind(n.cluster, n.node.Name))
+		}
 	}
 
-	return writeAll(p.progress, "cleaning "+describe(w.cluster)+":", w.nodes, func(node *corev1.Node) error {
-		written, err := edit(ctx, w.client, node, fieldManager, func() { change(node, p.machineOfNode(w.cluster, node)) })
-		if written {
-			p.checkAgain(clusterOf(w.cluster), describe(node)+" of "+describe(w.cluster))
+	return writeAll(p.progress, "cleaning", nodes, func(n markedNode) error {
+		if err := deleteReclaimConfig(ctx, n.client, n.node); err != nil {
+			return fmt.Errorf("%s: %w", describe(n.cluster), err)
 		}
-		return err
+		return p.editNode(ctx, n, unmarkNode)
 	})
+}
+
+func (p *pass) editNode(ctx context.Context, n markedNode, change func(*corev1.Node, *clusterv1.Machine)) error {
+	written, err := edit(ctx, n.client, n.node, fieldManager, func() { change(n.node, p.machineOfNode(n.cluster, n.node)) })
+	if err != nil {
+		return fmt.Errorf("%s: %w", describe(n.cluster), err)
+	}
+	if written {
+		p.checkAgain(clusterOf(n.cluster), describe(n.node)+" of "+describe(n.cluster))
+	}
+	return nil
 }
 
 // deleteReclaimConfig deletes the ConfigMap that the manager writes for killIfCommands. Without the permission, it stays

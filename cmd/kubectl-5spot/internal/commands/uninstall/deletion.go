@@ -41,6 +41,7 @@ import (
 const giveUpAfter = 10 * time.Second
 
 func (r *run) deleteScheduledMachines(ctx context.Context) error {
+	listAgain(ctx, r.Management, asObjects(r.plan.scheduledMachines)...)
 	err := r.deleteAll(ctx, asObjects(r.plan.scheduledMachines), &v1alpha1.ScheduledMachineList{})
 	r.printLosses(ctx)
 	return err
@@ -96,7 +97,6 @@ func (r *run) deleteAll(ctx context.Context, objects []client.Object, lists ...c
 		deleted.Insert(o.GetUID())
 	}
 
-	listAgain(ctx, r.Management, objects...)
 	err := writeAll(r.Progress, "deleting", objects, func(o client.Object) error { return remove(ctx, r.Management, o, r.plan.propagationFor(o)) })
 	if err != nil {
 		return err

@@ -35,7 +35,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
@@ -76,7 +75,7 @@ func items[T client.Object](ctx context.Context, l *lister, lists ...client.Obje
 	}
 
 	found, errs := make([][]client.Object, len(lists)), make([]error, len(lists))
-	parallel.Each(slices.All(lists), cli.BatchSize, func(i int, list client.ObjectList) {
+	parallel.Each(slices.All(lists), parallelRequests, func(i int, list client.ObjectList) {
 		list = list.DeepCopyObject().(client.ObjectList) // Callers can reuse the empty list.
 		if err := l.client.List(ctx, list); err != nil && !meta.IsNoMatchError(err) {
 			errs[i] = fmt.Errorf("listing all objects of kind %s: %w", strings.TrimSuffix(kindOf(list), "List"), err)
@@ -186,8 +185,9 @@ func readFleet(ctx context.Context, c client.Client) (*fleet, error) {
 
 	crds := &metav1.PartialObjectMetadataList{}
 	crds.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinitionList"))
-	all := items[client.Object](ctx, l, &clusterv1.ClusterList{}, &clusterv1.MachineList{}, &clusterv1.ClusterClassList{},
-		&v1alpha1.ScheduledPoolList{}, &v1alpha1.ScheduledMachineList{}, &v1alpha1.NodeGateList{}, crds)
+	all := items[client.Object](ctx, l, append(inputLists(), &clusterv1.ClusterList{}, &clusterv1.MachineList{}, &clusterv1.ClusterClassList{},
+		&v1alpha1.ScheduledPoolList{}, &v1alpha1.ScheduledMachineList{}, &v1alpha1.NodeGateList{},
+		&v1alpha1.AetherAddonList{}, &v1alpha1.AetherInstallationList{}, crds)...)
 	f.clusters = byKey(ofType[*clusterv1.Cluster](all))
 	f.machines = byKey(ofType[*clusterv1.Machine](all))
 	f.classes = ofType[*clusterv1.ClusterClass](all)
@@ -195,9 +195,15 @@ func readFleet(ctx context.Context, c client.Client) (*fleet, error) {
 	f.scheduledMachines = ofType[*v1alpha1.ScheduledMachine](all)
 	f.gates = ofType[*v1alpha1.NodeGate](all)
 	f.crds = ofType[*metav1.PartialObjectMetadata](all)
+	for _, o := range all {
+		switch o.(type) {
+		case *v1alpha1.Booking, *v1alpha1.ScheduleOverride, *v1alpha1.SharedSchedule:
+			f.inputs = append(f.inputs, o)
+		case *v1alpha1.AetherAddon, *v1alpha1.AetherInstallation:
+			f.aether = append(f.aether, o)
+		}
+	}
 
-	f.inputs = items[client.Object](ctx, l, inputLists()...)
-	f.aether = items[client.Object](ctx, l, &v1alpha1.AetherAddonList{}, &v1alpha1.AetherInstallationList{})
 	others := append(l.providerLists(f.crds), &clusterv1.MachineSetList{}, &clusterv1.MachineHealthCheckList{})
 	f.others = items[client.Object](ctx, l, others...)
 	return f, l.err
@@ -205,6 +211,13 @@ func readFleet(ctx context.Context, c client.Client) (*fleet, error) {
 
 func inputLists() []client.ObjectList {
 	return []client.ObjectList{&v1alpha1.BookingList{}, &v1alpha1.ScheduleOverrideList{}, &v1alpha1.SharedScheduleList{}}
+}
+
+// hasCRDInGroup avoids a search for a missing API group, which would repeat the whole discovery.
+func (f *fleet) hasCRDInGroup(group string) bool {
+	return slices.ContainsFunc(f.crds, func(crd *metav1.PartialObjectMetadata) bool {
+		return schema.ParseGroupResource(crd.Name).Group == group
+	})
 }
 
 // ownObjects returns the objects of this provider that the uninstall deletes.

@@ -50,7 +50,9 @@ func describeLastCommands(ctx context.Context, c client.Client, f *fleet) (strin
 	l := &lister{client: c}
 	var providers []*unstructured.Unstructured
 	for _, kind := range []schema.GroupKind{turtlesProvider, operatorProvider, clusterctlProvider} { // Each one creates the next.
-		providers = append(providers, items[*unstructured.Unstructured](ctx, l, l.listOfKind(kind)...)...)
+		if f.hasCRDInGroup(kind.Group) {
+			providers = append(providers, items[*unstructured.Unstructured](ctx, l, l.listOfKind(kind)...)...)
+		}
 	}
 
 	providers = slices.DeleteFunc(providers, func(o *unstructured.Unstructured) bool { return !isThisProvider(o) })

@@ -17,6 +17,7 @@ limitations under the License.
 package uninstall
 
 import (
+	"slices"
 	"testing"
 
 	. "github.com/onsi/gomega"
@@ -37,7 +38,8 @@ func TestUninstallEndsWithTheCommandOfTheInstaller(t *testing.T) {
 		"kubectl delete addonprovider.operator.cluster.x-k8s.io 5spot -n caap5spot-system": {operator, inventory("caap5spot-system", "addon-5spot")},
 		"from the manifests of Kustomization flux-system/addons.":                          {byFlux},
 	} {
-		w := newWorld(t, append(installation(), objects...)...)
+		crds := []client.Object{crd("providers.clusterctl.cluster.x-k8s.io", ""), crd("addonproviders.operator.cluster.x-k8s.io", "")}
+		w := newWorld(t, slices.Concat(installation(), crds, objects)...)
 		w.Expect(w.uninstall(Options{})).To(ContainSubstring(want + "\n"))
 	}
 }

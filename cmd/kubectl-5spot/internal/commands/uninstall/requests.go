@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
@@ -35,12 +36,16 @@ import (
 // fieldManager starts with 5spot, so that the admission policies treat its writes like those of the manager.
 const fieldManager = "5spot-uninstall"
 
+// parallelRequests is the number of objects or Clusters that are read or written at once. It is larger than for the other
+// commands, because the uninstall writes the whole fleet several times.
+const parallelRequests = 64
+
 // conflictBackoff outlasts the burst of status updates that follows a change of a pool.
 var conflictBackoff = wait.Backoff{Steps: 12, Duration: 20 * time.Millisecond, Factor: 1.5, Jitter: 0.5}
 
 // writeAll calls write for several objects at a time, and stops after a batch with an error. verb starts that error.
 func writeAll[T any](p cli.Progress, verb string, objects []T, write func(T) error) error {
-	for _, err := range cli.WriteAll(p, objects, write) {
+	for _, err := range cli.WriteInBatches(p, parallelRequests, objects, write) {
 		if err != nil {
 			return fmt.Errorf("%s %w", verb, err)
 		}
@@ -111,12 +116,18 @@ func editWith(ctx context.Context, c client.Reader, o client.Object, change func
 }
 
 // remove deletes an object. It leaves a terminating one alone, because a second request would replace its propagation policy.
+// Only a ScheduledMachine must be unchanged too. The manager keeps writing the status of the others, and their policy is fixed.
 func remove(ctx context.Context, c client.Client, o client.Object, policy metav1.DeletionPropagation) error {
 	return withCurrent(ctx, c, o, func() error {
 		if isTerminating(o) {
 			return nil
 		}
-		return c.Delete(ctx, o, client.PropagationPolicy(policy), client.Preconditions{UID: new(o.GetUID()), ResourceVersion: new(o.GetResourceVersion())})
+
+		preconditions := client.Preconditions{UID: new(o.GetUID())}
+		if _, isMachine := o.(*v1alpha1.ScheduledMachine); isMachine {
+			preconditions.ResourceVersion = new(o.GetResourceVersion())
+		}
+		return c.Delete(ctx, o, client.PropagationPolicy(policy), preconditions)
 	})
 }
 

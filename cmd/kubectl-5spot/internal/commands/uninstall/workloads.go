@@ -35,9 +35,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/pages"
 )
 
-// parallelClusters is the number of workload clusters that are read at once. An unreachable one takes many seconds.
-const parallelClusters = 32
-
 // workloadCluster is the result of reading the Nodes of a Cluster.
 type workloadCluster struct {
 	cluster *clusterv1.Cluster
@@ -56,7 +53,7 @@ func (c *Command) readWorkloads(ctx context.Context, f *fleet, skipped sets.Set[
 		}
 	}
 
-	parallel.Each(slices.All(all), parallelClusters, func(_ int, w *workloadCluster) {
+	parallel.Each(slices.All(all), parallelRequests, func(_ int, w *workloadCluster) {
 		w.err = c.readNodes(ctx, w)
 		if w.err != nil { // The user may be repairing the kubeconfig.
 			c.clients.Forget(clusterOf(w.cluster))
