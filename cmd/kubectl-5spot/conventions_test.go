@@ -98,6 +98,7 @@ func TestCommandsNameTheRequiredClusterAPIVersion(t *testing.T) {
 	mux := http.NewServeMux()
 	mux.Handle("/", httputil.NewSingleHostReverseProxy(current))
 	mux.HandleFunc("/apis/cluster.x-k8s.io/v1beta2", http.NotFound)
+	mux.HandleFunc("/apis/cluster.x-k8s.io/v1beta2/", http.NotFound)
 	outdated := httptest.NewServer(mux)
 	defer outdated.Close()
 	plugintest.LogIn(t, outdated.URL)

@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"encoding/json"
 	"fmt"
 	"net/http"
 	"regexp"
@@ -65,7 +66,7 @@ func largeFleet(n int) *fleetfixture.Fleet {
 }
 
 func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
-	// A real API server needs two requests for discovery. The fake one needs more, so they are not counted.
+	// A real API server needs two requests for the discovery of a provider's kinds. The fake one needs more, so they are not counted.
 	const n, maxOthers = 40, 25 - 2
 	isWrite := func(request string) bool {
 		return !strings.HasPrefix(request, "GET ") && !strings.HasSuffix(request, "/selfsubjectreviews")
@@ -102,7 +103,12 @@ func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
 		g.Expect(err).NotTo(HaveOccurred(), row.line)
 
 		requests := server.Requests()[earlier:]
-		g.Expect(slices.DeleteFunc(slices.Clone(requests), func(r string) bool { return r != "GET /api" })).To(HaveLen(1), "%s has one client", row.line)
+		discoveries := slices.DeleteFunc(slices.Clone(requests), func(r string) bool { return r != "GET /api" })
+		if strings.HasPrefix(row.line, "preview") {
+			g.Expect(discoveries).To(HaveLen(1), "%s looks for the providers once", row.line)
+		} else {
+			g.Expect(discoveries).To(BeEmpty(), row.line)
+		}
 
 		requests = slices.DeleteFunc(requests, isDiscovery)
 		others := slices.DeleteFunc(slices.Clone(requests), isWrite)
@@ -110,6 +116,54 @@ func TestCommandsSendOneRequestForEachWrittenObjectAndFewOthers(t *testing.T) {
 		g.Expect(len(requests)-len(others)).To(Equal(row.writes), row.line)
 		g.Expect(len(others)).To(BeNumerically("<=", maxOthers), "%s: %q", row.line, others)
 	}
+}
+
+func TestCommandsForOneHostReadOnlyWhatAffectsIt(t *testing.T) {
+	common := []string{"scheduledmachines/pc-0", "clusters/lab", "sharedschedules", "scheduleoverrides", "bookings"}
+	// The fleet has no Lease, so the check of the manager looks for its Deployment.
+	manager := []string{"leases", "deployments/caap5spot-controller-manager"}
+	// The host has a taint, so the commands read the kubeconfig to check the tolerations.
+	host := []string{"machines/pc-0", "secrets/lab-kubeconfig"}
+	prefix := regexp.MustCompile(`^GET /(api|apis/[^/]+)/[^/]+/(namespaces/[^/]+/)?`)
+
+	for line, want := range map[string][]string{
+		"status sm/pc-0": slices.Concat(common, manager),
+		"explain pc-0":   slices.Concat(common, manager, host),
+		"preview pc-0":   slices.Concat(common, host),
+	} {
+		g := NewWithT(t)
+		server := plugintest.LogInToFleet(t, largeFleet(3))
+		_, _, err := plugin.ExecuteLine(t, line)
+		g.Expect(err).NotTo(HaveOccurred(), line)
+
+		var read []string
+		for _, request := range slices.DeleteFunc(server.Requests(), isDiscovery) {
+			read = append(read, prefix.ReplaceAllString(request, ""))
+		}
+		g.Expect(read).To(ConsistOf(want), line)
+	}
+}
+
+func TestStatusOfOneHostHasTheSameRowAsWithTheWholeFleet(t *testing.T) {
+	g := NewWithT(t)
+	f := largeFleet(3)
+	server := plugintest.LogInToFleet(t, f)
+	lab := server.Find("clusters", environment.Namespace, "lab")[0].(*clusterv1.Cluster)
+	rowsOf := func(argument string) []any {
+		out, _, err := plugin.ExecuteLine(t, "status -o json "+argument)
+		g.Expect(err).NotTo(HaveOccurred())
+		var report struct{ Items []any }
+		g.Expect(json.Unmarshal([]byte(out), &report)).To(Succeed())
+		return report.Items
+	}
+
+	g.Expect(rowsOf("sm/pc-0")).To(And(HaveLen(1), Equal(rowsOf("pc-0"))))
+
+	lab = lab.DeepCopy()
+	lab.Status.Initialization.ControlPlaneInitialized = new(true)
+	lab.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionFalse}}
+	server.Put(lab)
+	g.Expect(rowsOf("sm/pc-0")).To(And(ConsistOf(ContainElement(v1alpha1.ClusterUnreachableReason)), Equal(rowsOf("pc-0"))))
 }
 
 func TestTaintsOfPoolsCostOneRequestForEachClusterAndAListOfMachines(t *testing.T) {
@@ -135,12 +189,14 @@ func TestTaintsOfPoolsCostOneRequestForEachClusterAndAListOfMachines(t *testing.
 }
 
 func TestCommandsListTheKindsConcurrently(t *testing.T) {
-	for _, line := range []string{"explain desk", "preview desk", "stop desk --for 1h", "pause desk", "book dev --for 1h"} {
+	for line, concurrent := range map[string]int32{
+		"status sm/desk": 5, "explain desk": 5, "preview desk": 4, "stop desk --for 1h": 11, "pause desk": 11, "book dev --for 1h": 11,
+	} {
 		f, _ := plugintest.SleepingCluster()
 		var waiting atomic.Int32
 		released := make(chan struct{})
 		plugintest.LogInToFleet(t, f).BeforeRead = func(_ http.ResponseWriter, r *http.Request) bool {
-			if waiting.Add(1) == 8 {
+			if waiting.Add(1) == concurrent {
 				close(released)
 			}
 			select {

@@ -53,16 +53,18 @@ func startUnresponsiveServer(t *testing.T) (server string, accepted <-chan net.C
 func TestCommandsTimeOutOnUnresponsiveCluster(t *testing.T) {
 	NewWithT(t).Expect(newCommand().PersistentFlags().Lookup("request-timeout").DefValue).To(Equal("15s"))
 	file := plugintest.BatchWorkerFile(t)
-	server, accepted := startUnresponsiveServer(t)
-	plugintest.LogIn(t, server)
-	says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
-		ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
-	for _, command := range []string{"explain x", "nodes", "status", "preview x", "preview sharedschedule/x", "resume x", "preview -f " + file} {
+	for command, firstRequests := range map[string]int{
+		"explain x": 5, "nodes": 11, "status": 12, "status sm/x": 5, "preview x": 5, "preview sharedschedule/x": 11, "resume x": 11, "preview -f " + file: 11,
+	} {
 		t.Run(command, func(t *testing.T) {
 			g := NewWithT(t)
+			server, accepted := startUnresponsiveServer(t)
+			plugintest.LogIn(t, server)
+			says := And(ContainSubstring("the request to the management cluster timed out"), ContainSubstring(server),
+				ContainSubstring("select another cluster with --context or --kubeconfig"), ContainSubstring("--request-timeout"))
+
 			out, err := plugin.Execute(t, append(plugintest.Arguments(command), "--request-timeout=200ms")...)
-			g.Eventually(accepted, timeouts.Unit).Should(Receive())
-			g.Expect(accepted).To(BeEmpty(), "one request is enough to know")
+			g.Eventually(accepted, timeouts.Unit).Should(HaveLen(firstRequests), "no request follows those that start together")
 			if strings.Contains(command, "-f") {
 				g.Expect(err).NotTo(HaveOccurred())
 				g.Expect(out).To(And(ContainSubstring("█ on"), ContainSubstring("\nNot checked\n  current cluster state: "), says))

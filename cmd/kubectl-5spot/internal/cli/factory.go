@@ -28,7 +28,6 @@ import (
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
@@ -59,13 +58,13 @@ func NewFactory(flags *pflag.FlagSet) Factory {
 }
 
 // Connect returns the command's snapshot of the cluster that the kubectl flags select, and the selected namespace. The
-// snapshot has begun to list the fleet, and writes its warnings to standard error.
-func (f Factory) Connect(cmd *cobra.Command, allNamespaces bool) (live.Reader, string, error) {
+// snapshot has begun to read what the command needs, and writes its warnings to standard error.
+func (f Factory) Connect(cmd *cobra.Command, allNamespaces bool, needs live.Needs) (live.Reader, string, error) {
 	management, namespace, err := f.ManagementReader(allNamespaces)
 	if err != nil {
 		return live.Reader{}, "", err
 	}
-	return management.WithWarnings(cmd.ErrOrStderr()), namespace, management.Load(cmd.Context())
+	return management.WithWarnings(cmd.ErrOrStderr()), namespace, management.Load(cmd.Context(), needs)
 }
 
 // ManagementReader is like [Factory.Connect], but sends no request. It serves shell completion, which reads one kind, and
@@ -81,7 +80,7 @@ func (f Factory) ManagementReader(allNamespaces bool) (live.Reader, string, erro
 		return live.Reader{}, namespace, err
 	}
 
-	c, err := client.New(cfg, client.Options{Scheme: kinds.NewScheme()})
+	c, err := kinds.NewClient(cfg)
 	if allNamespaces {
 		return live.NewReader(c, metav1.NamespaceAll), namespace, err
 	}

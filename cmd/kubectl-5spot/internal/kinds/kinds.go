@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package kinds lists the kinds that commands accept as arguments, and has the scheme of their clients.
+// Package kinds lists the kinds that commands accept as arguments, and has the client and the scheme for them.
 package kinds
 
 import (

@@ -23,6 +23,7 @@ import (
 	"errors"
 	"reflect"
 	"strings"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -83,12 +84,24 @@ type listedObjects struct {
 }
 
 // Prefetch starts to list the kinds concurrently. A read waits only for its own kind, and returns any error.
-func (c *Client) Prefetch(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) {
+// The channel receives the result of each list, and is closed after the last one. Callers need not read from it.
+func (c *Client) Prefetch(ctx context.Context, namespace string, kinds ...schema.GroupVersionKind) <-chan error {
+	results := make(chan error, len(kinds))
+	var lists sync.WaitGroup
 	for _, gvk := range kinds {
 		kind := form{GroupVersionKind: gvk}
 		c.noteRead(kind, client.ObjectKey{Namespace: namespace})
-		go func() { _, _ = c.listIncluding(ctx, kind, namespace) }()
+		lists.Go(func() {
+			_, err := c.listIncluding(ctx, kind, namespace)
+			results <- err
+		})
 	}
+
+	go func() {
+		lists.Wait()
+		close(results)
+	}()
+	return results
 }
 
 // Get implements [client.Reader]. It lists a kind when a second object is read, because a list of Machines or Nodes can

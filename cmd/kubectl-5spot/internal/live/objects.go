@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"strings"
-	"sync"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -69,19 +68,34 @@ func (r Reader) List(ctx context.Context, kind schema.GroupVersionKind, namespac
 
 // Overview reads the state of the fleet.
 func (r Reader) Overview(ctx context.Context, options overview.Options) (*overview.Report, error) {
-	manager := sync.OnceValue(func() overview.Manager { return overview.ReadManager(ctx, r.direct) })
+	return r.OverviewFor(ctx, "", options)
+}
+
+// OverviewFor is like [Reader.Overview] for a caller that uses only the row of the ScheduledMachine named host. If that
+// exists, the rest of the fleet is not read.
+func (r Reader) OverviewFor(ctx context.Context, host string, options overview.Options) (*overview.Report, error) {
 	if options.CheckManager {
-		go manager()
+		go r.readManager(ctx)
 	}
 
-	report, err := overview.Read(ctx, pool.Indexed(r.management), options)
+	var fleet client.Reader = r.management
+	if sm := r.findHost(ctx, host); sm != nil {
+		fleet = fleetOfHost{Client: r.snapshot.lists, host: sm}
+	}
+
+	report, err := overview.Read(ctx, pool.Indexed(fleet), options)
 	if err != nil {
 		return nil, wrapReadError("the fleet", err)
 	}
 	if options.CheckManager {
-		report.CheckManager(manager())
+		report.CheckManager(r.readManager(ctx))
 	}
 	return report, nil
+}
+
+func (r Reader) readManager(ctx context.Context) overview.Manager {
+	manager, _ := r.snapshot.manager.Get(struct{}{}, func() (overview.Manager, error) { return overview.ReadManager(ctx, r.direct), nil })
+	return manager
 }
 
 // ManagerProblem describes a manager that is known to be down, or returns "".

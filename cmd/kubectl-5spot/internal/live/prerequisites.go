@@ -63,10 +63,7 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		return missing, err
 	}
 
-	if ref := sm.Spec.BootstrapRef; ref != nil { // The snapshot keeps the result, so the two templates are read concurrently.
-		go r.prefetchTemplate(ctx, sm.Namespace, *ref)
-	}
-
+	r.prefetchTemplates(ctx, sm)
 	for _, source := range []struct {
 		embedded *v1alpha1.EmbeddedObject
 		template *v1alpha1.TemplateReference
@@ -106,6 +103,15 @@ func (r Reader) missingPrerequisites(ctx context.Context, sm *v1alpha1.Scheduled
 		}
 	}
 	return missing, nil
+}
+
+// prefetchTemplates starts to read both templates concurrently. The snapshot keeps the results.
+func (r Reader) prefetchTemplates(ctx context.Context, sm *v1alpha1.ScheduledMachine) {
+	for _, ref := range []*v1alpha1.TemplateReference{sm.Spec.InfrastructureRef, sm.Spec.BootstrapRef} {
+		if ref != nil {
+			go r.prefetchTemplate(ctx, sm.Namespace, *ref)
+		}
+	}
 }
 
 func (r Reader) prefetchTemplate(ctx context.Context, namespace string, ref v1alpha1.TemplateReference) {

@@ -18,21 +18,15 @@ package live
 
 import (
 	"context"
-	"slices"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
-
-// fleetKinds are the kinds that most commands read. Machines are left out, because they are many and large.
-var fleetKinds = slices.Concat(kinds.Schedules, kinds.Groups, []schema.GroupVersionKind{
-	kinds.ScheduleOverride, kinds.Booking, kinds.NodeGate, kinds.AetherAddon, kinds.AetherInstallation,
-})
 
 // snapshot holds the results that a Reader computes only once.
 type snapshot struct {
@@ -45,6 +39,8 @@ type snapshot struct {
 	agents     memo.Cache[agentsKey, agentObjects]
 	// policies holds whether the admission policy for takeOver is in effect in a namespace.
 	policies memo.Cache[string, bool]
+	// manager holds the result of [Reader.readManager].
+	manager memo.Cache[struct{}, overview.Manager]
 }
 
 // Refresh returns a Reader that reads the objects again, as a wait or a retry after a conflict must.
@@ -52,20 +48,6 @@ func (r Reader) Refresh() Reader {
 	r.snapshot = &snapshot{lists: listing.NewClient(r.direct, r.namespace)}
 	r.management = r.snapshot.lists
 	return r
-}
-
-// Load starts to list the kinds that most commands read, concurrently. It returns an error only if the cluster is
-// unreachable.
-func (r Reader) Load(ctx context.Context) error {
-	// After a failure, the lists would repeat the discovery one after the other, and each would wait for its timeout.
-	_, err := r.direct.RESTMapper().RESTMapping(kinds.ScheduledMachine.GroupKind(), kinds.ScheduledMachine.Version)
-	if isConnectionError(err) {
-		return wrapReadError("the API groups", err)
-	}
-	if err == nil {
-		r.Prefetch(ctx, r.namespace, fleetKinds...)
-	}
-	return nil
 }
 
 // Prefetch starts to list further kinds concurrently.

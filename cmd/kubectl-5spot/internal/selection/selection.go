@@ -86,6 +86,8 @@ type Selection struct {
 	NamesMachines bool
 	// Cluster limits the selector to the schedules of the Clusters with this name, unless it is empty.
 	Cluster string
+	// Needs has the reads that [Resolve] starts.
+	Needs live.Needs
 }
 
 // HasSelector reports whether the user specified -l or --all.
@@ -136,6 +138,14 @@ func (s Selection) Empty() bool { return len(s.Refs) == 0 && s.Selector == nil }
 
 // Single reports whether the user named exactly one object. The name of a group can stand for several.
 func (s Selection) Single() bool { return len(s.Refs) == 1 && !s.expands(s.Refs[0].Kind) }
+
+// Host returns the name of the only selected object if that can be a ScheduledMachine, or else "".
+func (s Selection) Host() string {
+	if len(s.Refs) != 1 || s.AllNamespaces || !s.Refs[0].MatchesKind(kinds.ScheduledMachine) {
+		return ""
+	}
+	return s.Refs[0].Name
+}
 
 // expands reports whether an object of the kind stands for its schedules.
 func (s Selection) expands(kind schema.GroupVersionKind) bool {
@@ -271,7 +281,7 @@ func Resolve(f cli.Factory, cmd *cobra.Command, s *Selection) (Resolved, error) 
 		return Resolved{}, err
 	}
 
-	management, namespace, err := f.Connect(cmd, s.AllNamespaces)
+	management, namespace, err := f.Connect(cmd, s.AllNamespaces, s.Needs)
 	if err != nil {
 		return Resolved{}, err
 	}

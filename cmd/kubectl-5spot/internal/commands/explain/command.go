@@ -88,6 +88,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		s.KeepsPools = true
 		s.CoversStatus = true
 		s.NamesMachines = true
+		s.Needs = live.Needs{Host: s.Host(), Manager: true}
 		selected, err := selection.Resolve(f, cmd, &s)
 		if err != nil {
 			return err

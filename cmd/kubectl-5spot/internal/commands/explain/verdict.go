@@ -51,8 +51,9 @@ type explainRun struct {
 func newExplainRun(ctx context.Context, s *selection.Selection, selected selection.Resolved) *explainRun {
 	options := overview.Options{CheckManager: true, Now: time.Now().Truncate(time.Second)}
 	options.Namespace, _ = s.Scope(selected.Namespace)
+	host := s.Host()
 	fleet := sync.OnceValue(func() *overview.Report {
-		report, _ := selected.Management.Overview(ctx, options) // The status of each object stands in for it.
+		report, _ := selected.Management.OverviewFor(ctx, host, options) // The status of each object stands in for it.
 		return cmp.Or(report, &overview.Report{At: options.Now})
 	})
 

@@ -73,7 +73,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		management, namespace, err := f.Connect(cmd, s.AllNamespaces)
+		management, namespace, err := f.Connect(cmd, s.AllNamespaces, live.Needs{})
 		if err != nil {
 			return err
 		}

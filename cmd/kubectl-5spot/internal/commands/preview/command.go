@@ -185,6 +185,7 @@ func useColor(w io.Writer) bool {
 func previewLive(f cli.Factory, cmd *cobra.Command, run *previewRun, s *selection.Selection) error {
 	run.shared = schedule.Shared{}
 	s.ReadOnly = true
+	s.Needs = live.Needs{Host: s.Host(), Templates: true}
 	found, err := selection.Resolve(f, cmd, s)
 	if err != nil {
 		return err
@@ -217,7 +218,7 @@ func previewFiles(f cli.Factory, cmd *cobra.Command, run *previewRun, files []st
 	run.bookings, invalidBookings = m.DecodeBookings()
 	run.management = run.management.WithBookings(run.bookings)
 	if run.clusterErr == nil {
-		run.clusterErr = run.management.Load(cmd.Context())
+		run.clusterErr = run.management.Load(cmd.Context(), live.Needs{})
 	}
 	if run.onlyUnscheduled {
 		found, err := m.Find(s, *f.Namespace != "")

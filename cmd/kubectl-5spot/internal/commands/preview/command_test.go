@@ -145,7 +145,7 @@ func TestPreviewReportsProblemsWithTheTaintsOfTheCluster(t *testing.T) {
 func TestPreviewToleratesTimeoutsOnRelatedObjects(t *testing.T) {
 	for silent, says := range map[string]string{
 		"machines/batch-worker": "\nNot checked\n  current cluster state: the request to the management cluster timed out",
-		"clusters":              "\nNot checked\n  current cluster state: the taints that the Node inherits from its Cluster are unknown: the request to the management cluster timed out",
+		"clusters/my-cluster":   "\nNot checked\n  current cluster state: the taints that the Node inherits from its Cluster are unknown: the request to the management cluster timed out",
 
 		"infrastructure.cluster.x-k8s.io/v1beta2": "\nSome prerequisites of the Machine could not be checked: the request to the management cluster timed out",
 	} {

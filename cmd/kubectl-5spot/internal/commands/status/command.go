@@ -82,7 +82,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		if len(s.Kinds) > 0 {
 			return fmt.Errorf("status cannot select by type: remove %q, or specify TYPE/NAME without -l and -A", args[0])
 		}
-		management, namespace, err := f.Connect(cmd, s.AllNamespaces)
+		host := onlyHost(s)
+		management, namespace, err := f.Connect(cmd, s.AllNamespaces, live.Needs{Host: host, Manager: true})
 		if err != nil {
 			return err
 		}
@@ -97,7 +98,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		}
 		options.Includes = s.IncludesItem
 		options.CheckManager = true
-		report, err := management.Overview(cmd.Context(), options)
+		report, err := management.OverviewFor(cmd.Context(), host, options)
 		if err != nil {
 			return err
 		}
@@ -143,6 +144,14 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		return err
 	}
 	return cmd
+}
+
+// onlyHost returns NAME if the only argument is sm/NAME. A name without a type also selects the rows of other kinds.
+func onlyHost(s selection.Selection) string {
+	if s.Host() == "" || s.Refs[0].Kind.Empty() {
+		return ""
+	}
+	return s.Host()
 }
 
 // namedControlPlanes returns the pools of control planes that the arguments name.
