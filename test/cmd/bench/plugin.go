@@ -49,10 +49,13 @@ const (
 )
 
 var (
-	oneObjectCommands = []comparison{
+	oneObjectReads = []comparison{
 		{"status sm/pc-0", getHost},
 		{"explain pc-0", getHost},
 		{"preview pc-0", getHost},
+		{"explain sp/dev-0", "get sp dev-0 -o json"},
+	}
+	oneObjectChanges = []comparison{
 		{"start pc-0 --for 1h", annotateHost},
 		{"stop pc-0 --for 1h", annotateHost},
 		{"resume pc-0", annotateHost},
@@ -105,7 +108,12 @@ func timePlugin(ctx context.Context, n int) (_ []row, err error) {
 	defer func() { err = errors.Join(err, disconnect()) }()
 
 	sample := fmt.Sprintf("%d hosts and %d Clusters", n, clusters)
-	rows, err := t.compare(ctx, sample, slices.Concat(oneObjectCommands, fleetCommands))
+	reads, err := t.compare(ctx, sample+", median of 5", 5, oneObjectReads)
+	if err != nil {
+		return nil, err
+	}
+
+	others, err := t.compare(ctx, sample, 1, slices.Concat(oneObjectChanges, fleetCommands))
 	if err != nil {
 		return nil, err
 	}
@@ -119,8 +127,8 @@ func timePlugin(ctx context.Context, n int) (_ []row, err error) {
 		return nil, err
 	}
 
-	last, err := t.compare(ctx, sample, []comparison{{"uninstall --dry-run", ""}, {"uninstall --yes", ""}})
-	return append(rows, last...), err
+	last, err := t.compare(ctx, sample, 1, []comparison{{"uninstall --dry-run", ""}, {"uninstall --yes", ""}})
+	return slices.Concat(reads, others, last), err
 }
 
 // createPluginFleet creates schedules whose window opens in six hours, and lets the manager write their status. The
@@ -220,7 +228,7 @@ func timeOfflinePlugin(ctx context.Context, n int) (_ []row, err error) {
 	}
 
 	const annotateFile = "annotate --local -f hosts.yaml -o yaml bench=true"
-	return t.compare(ctx, fmt.Sprintf("%d hosts or meetings", n), []comparison{
+	return t.compare(ctx, fmt.Sprintf("%d hosts or meetings", n), 1, []comparison{
 		{"version", "version --client"},
 		{"convert -f hosts.yaml", annotateFile},
 		{"preview -f hosts.yaml", annotateFile},

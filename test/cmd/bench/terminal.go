@@ -18,6 +18,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,6 +26,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -162,12 +164,28 @@ func (t *terminal) run(ctx context.Context, arguments string) (commandCost, erro
 	return cost, nil
 }
 
-// compare returns a row for each command of the plugin. It runs each of kubectl's commands once.
-func (t *terminal) compare(ctx context.Context, sample string, comparisons []comparison) ([]row, error) {
+// median runs kubectl several times, and returns the cost of the run with the median time.
+func (t *terminal) median(ctx context.Context, arguments string, runs int) (commandCost, error) {
+	var costs []commandCost
+	for range runs {
+		cost, err := t.run(ctx, arguments)
+		if err != nil {
+			return cost, err
+		}
+		costs = append(costs, cost)
+	}
+
+	slices.SortFunc(costs, func(a, b commandCost) int { return cmp.Compare(a.elapsed, b.elapsed) })
+	return costs[runs/2], nil
+}
+
+// compare returns a row for each command of the plugin, with the median of its runs. Commands with the same peer share
+// its measurement.
+func (t *terminal) compare(ctx context.Context, sample string, runs int, comparisons []comparison) ([]row, error) {
 	var rows []row
 	peers := map[string]commandCost{}
 	for _, c := range comparisons {
-		ours, err := t.run(ctx, "5spot "+c.plugin)
+		ours, err := t.median(ctx, "5spot "+c.plugin, runs)
 		if err != nil {
 			return nil, err
 		}
@@ -176,7 +194,7 @@ func (t *terminal) compare(ctx context.Context, sample string, comparisons []com
 		if c.kubectl != "" {
 			peer, isKnown := peers[c.kubectl]
 			if !isKnown {
-				if peer, err = t.run(ctx, c.kubectl); err != nil {
+				if peer, err = t.median(ctx, c.kubectl, runs); err != nil {
 					return nil, err
 				}
 				peers[c.kubectl] = peer
