@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -33,9 +34,20 @@ type change struct{ before, now Moment }
 
 // checkBasics returns the first violation of a basic check, with the steps that led to it.
 func (trace Trace) checkBasics() error {
+	var settledAt time.Time
 	for i := 1; i < len(trace); i++ {
-		for _, find := range []func(change) string{onlySchedulesShrinkThePool, usableNodesStay, closingNeverCostsTheNextWindow} {
-			if violation := find(change{trace[i-1], trace[i]}); violation != "" {
+		c := change{trace[i-1], trace[i]}
+		isDelayed := c.before.wish().frozen && c.before.Now.Before(settledAt)
+		if c.now.enabled() != c.before.enabled() || c.now.event == restore || c.now.event == replacePool || isDelayed {
+			settledAt = c.now.Now.Add(SettlingTime)
+		}
+
+		checks := []func(change) string{onlySchedulesShrinkThePool, usableNodesStay}
+		if !c.now.Now.Before(settledAt) { // An edit takes effect when it has settled.
+			checks = append(checks, closingNeverCostsTheNextWindow)
+		}
+		for _, find := range checks {
+			if violation := find(c); violation != "" {
 				return fmt.Errorf("%s, after these steps:\n%s", violation, trace[:i+1])
 			}
 		}
@@ -132,7 +144,7 @@ func usableNodesStay(c change) string {
 // as a terminating Machine. Only Cluster API's drains after a rollout or another's deletion may do so.
 func closingNeverCostsTheNextWindow(c change) string {
 	w := c.now.wish()
-	if w.frozen || !w.scheduled || c.now.Scheduled == sizing.SettlingReason {
+	if w.frozen || !w.scheduled {
 		return ""
 	}
 

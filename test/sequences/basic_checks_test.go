@@ -66,3 +66,23 @@ func TestBasicChecksLeaveTheChoiceOfAMarkedMachineToItsUser(t *testing.T) {
 	g.Expect(shrinkTo(usable, failed)).To(Succeed())
 	g.Expect(shrinkTo(failed)).To(MatchError(ContainSubstring("a usable Node was removed")))
 }
+
+func TestBasicChecksRejectARemovalThatHoldsANodeOfTheOpenWindow(t *testing.T) {
+	rejected := MatchError(ContainSubstring("keeps a Node from the open window"))
+	for name, row := range map[string]struct {
+		machine machine
+		want    OmegaMatcher
+	}{
+		"the Node is open":                 {machine{uid: "a"}, Succeed()},
+		"the drain continues":              {machine{uid: "a", draining: true}, rejected},
+		"the cordon stays":                 {machine{uid: "a", cordonedByDrain: true}, rejected},
+		"the schedule deleted the Machine": {machine{uid: "a", terminating: true}, rejected},
+		"a rollout deleted the Machine":    {machine{uid: "a", terminating: true, leftToClusterAPI: true}, Succeed()},
+	} {
+		open := Moment{
+			Action:   Action{Text: "reconcile", Setup: Setup{Now: Start, schedules: [slots]spec{sized(byDay, exactly(1))}}},
+			Snapshot: Snapshot{Summary: Summary{Replicas: 1, Hosts: 1}, machines: []machine{row.machine}},
+		}
+		NewWithT(t).Expect(Trace{open, open}.checkBasics()).To(row.want, name)
+	}
+}
