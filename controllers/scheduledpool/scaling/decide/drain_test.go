@@ -73,7 +73,7 @@ func TestPoolShrinksByEachMachineThatTheManagerHasDrained(t *testing.T) {
 
 func TestManagerDrainsOnlyAfterTheGracePeriodOrIfTheNodeIsIdle(t *testing.T) {
 	g, f := NewWithT(t), ClosingPool(0)
-	f.ManagerDrains = true
+	f.DrainsSucceed = false
 	g.Expect(f.Settle()).To(Equal("3 a:Closing b:Closing c:Closing"))
 	countPods(f, 0, 1, 1)
 	g.Expect(f.Settle()).To(Equal("3 a:Draining b:Closing c:Closing"))

@@ -130,14 +130,9 @@ func (o *Observed) lossOfInterruptedDrains() *metav1.Condition {
 	var at time.Time
 	for _, m := range o.InterruptedDrains() {
 		at = instants.Latest(at, m.Machine.DeletionTimestamp.Time)
-		messages = append(messages, m.DescribeInterruption())
+		messages = append(messages, "Machine "+m.Machine.Name+" was deleted during its drain, for example by a rollout, so its remaining Pods stop with the host", m.Attempt.Message)
 	}
 	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, sentences.Join(messages...)))
-}
-
-// DescribeInterruption describes the loss of one of the [Observed.InterruptedDrains].
-func (m Member) DescribeInterruption() string {
-	return "Machine " + m.Machine.Name + " was deleted during its drain, for example by a rollout, so its remaining Pods stop with the host. " + m.Attempt.Message
 }
 
 // judgeShutdowns returns the condition for the worst shutdown, or nil. hasEvidence is false if no Machine shows a timeout.

@@ -102,8 +102,8 @@ type idleShutdown struct {
 	waitingFor string
 }
 
-// planIdleShutdown closes the surplus Machines, least busy first. It marks the idle ones for deletion if removeIdle is
-// true. If the manager drains the Nodes, it first drains the idle ones, and those whose grace period has ended.
+// planIdleShutdown closes the surplus Machines, least busy first. It drains those whose grace period has ended, and the
+// idle ones, whose volumes may not have detached yet. It marks the drained ones for deletion if removeIdle is true.
 func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 	members := o.membersInGracePeriod(d.GraceStarts())
 	why := forTaints
@@ -126,7 +126,6 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 
 	plan := idleShutdown{shutdowns: map[string]scaledown.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
-		isEmpty := m.isDrained() || m.isIdle() && !o.ManagerDrains // The volumes of an idle Node may not have detached yet.
 		needsDrain := i < overdue && mayStartDrain || m.Stage == scaledown.Draining || removeIdle && m.isIdle()
 
 		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
@@ -138,7 +137,7 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
 			continue
-		case m.Stage == scaledown.Removing || removeIdle && isEmpty: // The Node keeps its taints until the drain.
+		case m.Stage == scaledown.Removing || removeIdle && m.isDrained(): // The Node keeps its taints until the drain.
 			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, Attempt: m.Attempt}
 			plan.unmarked--
 			plan.marking = plan.marking || m.Stage != scaledown.Removing

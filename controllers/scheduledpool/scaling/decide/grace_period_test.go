@@ -45,7 +45,7 @@ func countPods(f *Fixture, counts ...int32) {
 
 func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
 	g, f := NewWithT(t), ClosingPool(0).WithBounds("1", "5")
-	f.Sources[0].WhenIdle = false
+	f.Sources[0].WhenIdle, f.ManagerDrains = false, false
 	f.Now = Noon.Add(5 * time.Hour)
 	g.Expect(f.Settle()).To(Equal("3 in 3-3"), "the period starts when the transition is seen")
 	f.Now = Noon
@@ -83,6 +83,8 @@ func TestIdleShutdownRemovesTheLeastBusyMachines(t *testing.T) {
 	g.Expect(f.Settle()).To(Equal("3 in 3-3 a:Reopening b:Closing c:Closing"), "a count from before the taint does not prove that b is idle")
 
 	countPods(f, 9, 0, 2)
+	f.Step()
+	g.Expect(f.String()).To(Equal("3 in 3-3 a:Reopening b:Draining c:Closing"), "the drain precedes the mark")
 	f.Step()
 	g.Expect(f.String()).To(Equal("3 in 3-3 a:Reopening b:Removing c:Closing"), "the mark precedes the scale-down")
 	g.Expect(f.Settle()).To(Equal("2 in 2-2 a:Reopening b:Removing c:Closing"))
@@ -180,6 +182,7 @@ func TestIdleShutdownIsCancelledWithoutRemovingTheMarksOfUsers(t *testing.T) {
 		f.Machines[0].Annotations = map[string]string{clusterv1.DeleteMachineAnnotation: ""}
 		f.Settle()
 		countPods(f, 0, 0, 1)
+		f.Step()
 		f.Step()
 		cancel(f)
 		g.Expect(f.Settle()).To(Equal("3 a:Reopening b:Reopening c:Reopening"), name)
