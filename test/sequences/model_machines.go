@@ -27,6 +27,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
@@ -157,7 +158,7 @@ func (m *model) drain(o *clusterv1.Machine) {
 	isBlocked := m.hasProtectedPod(o)
 	switch {
 	case hasNode && isBlocked && o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] == "":
-	case hasNode && o.Annotations[volumeAnnotation] != "":
+	case (hasNode || shutdown.SkipsAfterOwnDrain(o)) && o.Annotations[volumeAnnotation] != "":
 		m.edit(o, func(o *clusterv1.Machine) {
 			o.Status.Deletion.WaitForNodeVolumeDetachStartTime = metav1.Now()
 			conditions.Set(o, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: clusterv1.MachineDeletingWaitingForVolumeDetachReason})

@@ -127,19 +127,21 @@ func (h *history) trackGracePeriod(previous wish) {
 // trackDrains records the drains that have begun, and forgets the cancelled ones.
 func (h *history) trackDrains() {
 	for _, m := range h.now.machines {
-		if m.isKept() {
+		d, bySchedule := h.drains[m.uid]
+		switch {
+		case m.isKept():
 			delete(h.drains, m.uid)
+		case bySchedule && m.terminating && h.before.machine(m.uid).draining: // Cluster API times its own drain.
+			d.start = h.now.Now
+			h.drains[m.uid] = d
 		}
 	}
 	if !h.beganRemoval() {
 		return
 	}
 
-	for _, m := range h.before.machines {
-		isTakenOver := m.draining && h.now.machine(m.uid).terminating // Cluster API starts its own drain.
-		if isTakenOver || slices.Contains(h.chosen(), m) {
-			h.drains[m.uid] = h.newDrain()
-		}
+	for _, m := range h.chosen() {
+		h.drains[m.uid] = h.newDrain()
 	}
 	if h.shrankToZero() {
 		h.limitAllDrains()

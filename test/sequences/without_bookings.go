@@ -53,7 +53,7 @@ func (s *Sequence) waitForBookings() {
 	}
 }
 
-// checkAgainst returns an error if the pool ever has fewer replicas than in the run without Bookings.
+// checkAgainst returns an error if the pool ever keeps fewer replicas than in the run without Bookings.
 //
 // The same manual scaling can have a different effect in the two runs. For example, during a Booking it changes the
 // own size of a pool that is awake, or lasts only until the Booking ends. After such scaling, the check only requires
@@ -67,8 +67,8 @@ func (trace Trace) checkAgainst(regular Trace) error {
 	for _, now := range slices.Compact(times) {
 		with := trace.until(now)
 		without := regular.until(now)
-		got := with.last().Replicas
-		want := without.last().Replicas
+		got := with.last().keptReplicas()
+		want := without.last().keptReplicas()
 		if got >= want {
 			continue
 		}
