@@ -143,6 +143,12 @@ func (h *history) trackDrains() {
 	for _, m := range h.chosen() {
 		h.drains[m.uid] = h.newDrain()
 	}
+	for _, m := range h.now.machines {
+		if m.terminating && h.before.machine(m.uid).uid == "" { // A rollout created it just before the scale-down.
+			h.drains[m.uid] = h.newDrain()
+			h.runningUntil[m.uid] = h.now.Now
+		}
+	}
 	if h.shrankToZero() {
 		h.limitAllDrains()
 	}

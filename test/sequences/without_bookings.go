@@ -94,7 +94,7 @@ func (trace Trace) differsWhenScaled(regular Trace) bool {
 	actions := trace.scalings()
 	for i, without := range regular.scalings() {
 		with := actions[i]
-		differs := with.size() != without.size() || with.Scheduled != without.Scheduled
+		differs := with.size() != without.size() || with.keptReplicas() != without.keptReplicas() || with.Scheduled != without.Scheduled
 		onlyOneHasNode := with.hasRemovableNode() != without.hasRemovableNode()
 		isAffected := with.isRaisedByBooking() || trace.settlesRestoredBookings(with.Now)
 		if differs || onlyOneHasNode || isAffected {
