@@ -85,6 +85,7 @@ func (trace Trace) Check() error {
 	}
 	first := trace[0]
 	h := &history{change: change{now: first}, wish: first.wish(), openUntil: map[types.UID]time.Time{}}
+	h.mostWithoutPeaks = first.Replicas
 	h.removals = removals{drains: map[types.UID]drain{}, runningUntil: map[types.UID]time.Time{}}
 	for i := 1; i < len(trace); i++ {
 		next := trace[i]
