@@ -45,9 +45,10 @@ func closeWindow(sm *v1alpha1.ScheduledMachine) {
 	expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 }
 
-var _ = DescribeTable("Without timeouts, a host stays and is reported until its protected Pod can leave, under the drain of", func(cluster string) {
-	h := host(cluster + "-unlimited")
-	sm := h.startWithoutTimeouts(cluster)
+var _ = DescribeTable("Without timeouts, a host stays and is reported until its protected Pod can leave, under the drain of", func(drainer string) {
+	h := host(drainer + "-unlimited")
+	sm := h.startWithoutTimeouts(withControlPlane)
+	h.leaveDrainTo(drainer)
 	Expect(expectations.Get(ctx, env.Client, &clusterv1.Machine{ObjectMeta: h.key()})(Default).Spec.Deletion).To(And(
 		HaveField("NodeDrainTimeoutSeconds", HaveValue(BeZero())), HaveField("NodeVolumeDetachTimeoutSeconds", HaveValue(BeZero()))))
 	pod := h.pod("database")
@@ -58,7 +59,7 @@ var _ = DescribeTable("Without timeouts, a host stays and is reported until its 
 	Eventually(message).Should(ContainSubstring(pod.Name))
 	expectations.MakeOverdue(ctx, env.Client, sm, v1alpha1.HostNotDeletedReason)
 	Eventually(message).Should(And(
-		ContainSubstring("Pod default/"+pod.Name), ContainSubstring("disruption budget "+pod.Name), ContainSubstring("set nodeDrainTimeout")))
+		ContainSubstring("Pod default/"+pod.Name), ContainSubstring("disruption budget "+pod.Name), ContainSubstring("--drain-timeout")))
 	Expect(expectations.Get(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: h.key()})(Default).DeletionTimestamp).To(BeNil())
 
 	By("deleting the budget")

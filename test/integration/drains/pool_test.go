@@ -48,8 +48,8 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 	start := func(name, drainTimeout string) {
 		GinkgoHelper()
 		Expect(env.AddMachineTemplates(ctx, name, infrav1.HostMachineSpec{})).To(Succeed())
-		md = expectations.Create(ctx, env.Client, environment.MachineDeployment(drainedByManager, name, name, 2))
-		sp = expectations.Create(ctx, env.Client, environment.ScheduledPool(drainedByManager, name, func(sp *v1alpha1.ScheduledPool) {
+		md = expectations.Create(ctx, env.Client, environment.MachineDeployment(withoutControlPlane, name, name, 2))
+		sp = expectations.Create(ctx, env.Client, environment.ScheduledPool(withoutControlPlane, name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Schedule = environment.AlwaysOpen()
 			sp.Spec.Inside.Replicas = new(int32(2))
 			sp.Spec.NodeDrainTimeout = drainTimeout
@@ -86,7 +86,7 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 		Eventually(expectations.Message(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(HavePrefix("2 of 2 Nodes are Ready"))
 
 		booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Namespace: sp.Namespace, Name: sp.Name}}
-		booking.Spec = v1alpha1.BookingSpec{ClusterName: drainedByManager, ScheduledPool: sp.Name, By: "anna", Until: metav1.NewTime(now.Now().Add(time.Hour))}
+		booking.Spec = v1alpha1.BookingSpec{ClusterName: withoutControlPlane, ScheduledPool: sp.Name, By: "anna", Until: metav1.NewTime(now.Now().Add(time.Hour))}
 		expectations.Create(ctx, env.Client, booking)
 		Eventually(expectations.Condition(ctx, env.Client, booking, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.BookingNodesReadyReason))
 	})
@@ -103,7 +103,7 @@ var _ = Describe("A pool in a Cluster without a control plane", func() {
 		now.Jump(now.Now().Add(21 * time.Minute))
 		Eventually(expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)).Should(Equal("False/" + v1alpha1.HostNotDeletedReason))
 		Eventually(expectations.Events(ctx, env.Client, sp, v1alpha1.HostNotDeletedReason)).Should(ContainElement(And(
-			ContainSubstring("Pod default/"+database.Name), ContainSubstring("set nodeDrainTimeout"))))
+			ContainSubstring("Pod default/"+database.Name), ContainSubstring("--drain-timeout"))))
 
 		expectations.Delete(ctx, workload.Client, &policyv1.PodDisruptionBudget{ObjectMeta: metav1.ObjectMeta{Namespace: database.Namespace, Name: database.Name}})
 		Eventually(replicas).Should(BeZero())

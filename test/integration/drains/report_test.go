@@ -121,7 +121,7 @@ func finishJobWithVolume(h host) {
 	expectations.SetVolumes(ctx, workload.Client, string(h))
 }
 
-func (c closing) hostIn(cluster string) host { return host(cluster + "-" + c.name) }
+func (c closing) hostOf(drainer string) host { return host(drainer + "-" + c.name) }
 
 var listOfPods = regexp.MustCompile(`Still running \((\d+)\): ([^ ,]+(?:, [^ ,]+)*)(?: and (\d+) more)?\.(?: |$)`)
 
@@ -180,7 +180,7 @@ func expectReport(h host, sm *v1alpha1.ScheduledMachine, lost []string, losesVol
 // All hosts close together. They then share their timeouts, and compete for the manager's workers.
 var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func() {
 	var (
-		clusters  = []string{drainedByClusterAPI, drainedByManager}
+		drainers  = []string{drainedByClusterAPI, drainedByManager}
 		schedules = map[host]*v1alpha1.ScheduledMachine{}
 		opening   time.Time
 		pool      *clusterv1.MachineDeployment
@@ -188,10 +188,10 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		poolHosts []host
 	)
 
-	forEachHost := func(visit func(c closing, cluster string, h host)) {
+	forEachHost := func(visit func(c closing, drainer string, h host)) {
 		for _, c := range closings {
-			for _, cluster := range clusters {
-				visit(c, cluster, c.hostIn(cluster))
+			for _, drainer := range drainers {
+				visit(c, drainer, c.hostOf(drainer))
 			}
 		}
 	}
@@ -202,8 +202,8 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		window := environment.Window(opening, end)
 
 		By("starting the hosts")
-		forEachHost(func(c closing, cluster string, h host) {
-			schedules[h] = expectations.Create(ctx, env.Client, environment.ScheduledMachine(cluster, string(h), func(sm *v1alpha1.ScheduledMachine) {
+		forEachHost(func(c closing, _ string, h host) {
+			schedules[h] = expectations.Create(ctx, env.Client, environment.ScheduledMachine(withControlPlane, string(h), func(sm *v1alpha1.ScheduledMachine) {
 				sm.Spec.Schedule = window
 				sm.Spec.NodeDrainTimeout = shortTimeout
 				sm.Spec.NodeVolumeDetachTimeout = c.volumeTimeout
@@ -211,16 +211,17 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 			}))
 		})
 		Expect(env.AddMachineTemplates(ctx, "pool", infrav1.HostMachineSpec{})).To(Succeed())
-		pool = expectations.Create(ctx, env.Client, environment.MachineDeployment(drainedByClusterAPI, "pool", "pool", 3))
-		hours = expectations.Create(ctx, env.Client, environment.ScheduledPool(drainedByClusterAPI, pool.Name, func(sp *v1alpha1.ScheduledPool) {
+		pool = expectations.Create(ctx, env.Client, environment.MachineDeployment(withControlPlane, "pool", "pool", 3))
+		hours = expectations.Create(ctx, env.Client, environment.ScheduledPool(withControlPlane, pool.Name, func(sp *v1alpha1.ScheduledPool) {
 			sp.Spec.Schedule = window
 			sp.Spec.Inside.Replicas = pool.Spec.Replicas
 			sp.Spec.NodeDrainTimeout = shortTimeout
 		}))
 
 		By("adding their Pods")
-		forEachHost(func(c closing, _ string, h host) {
+		forEachHost(func(c closing, drainer string, h host) {
 			Eventually(expectations.Condition(ctx, env.Client, schedules[h], v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
+			h.leaveDrainTo(drainer)
 			h.delayShutdown()
 			h.addUsualPods()
 			c.prepare(h)
@@ -232,6 +233,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 			h.delayShutdown()
 			h.addUsualPods()
 			if i > 0 {
+				h.leaveDrainTo(drainers[i-1])
 				expectations.BlockDrain(ctx, workload.Client, h.pods("database", 4)...)
 			}
 		}
@@ -246,8 +248,8 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		})
 	})
 
-	forEachHost(func(c closing, cluster string, h host) {
-		It("a host "+c.description+" is deleted and reports exactly its loss, under the drain of "+cluster, func() {
+	forEachHost(func(c closing, drainer string, h host) {
+		It("a host "+c.description+" is deleted and reports exactly its loss, under the drain of "+drainer, func() {
 			lost := h.lostPods()
 			Expect(lost).To(HaveLen(c.lostPods))
 			if len(lost) == 0 {

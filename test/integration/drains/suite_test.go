@@ -32,30 +32,33 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 )
 
-// Both Clusters have the same API server. Each is named after the program that drains its Nodes.
-const drainedByClusterAPI, drainedByManager = "cluster-api", "manager"
+// Both Clusters have the same API server. Cluster API would drain the Nodes only of the first.
+const withControlPlane, withoutControlPlane = "ordinary", "imported"
 
 var (
 	ctx      context.Context
 	env      *environment.Environment
 	workload *environment.Workload
 	now      = &environment.Clock{}
+
+	restartManager func(whileStopped ...func())
 )
 
 func TestDrains(t *testing.T) { expectations.Run(t, "Drains") }
 
 var _ = BeforeSuite(func() {
-	ctx, env = expectations.Start(environment.Options{})
+	ctx, env = expectations.Start(environment.Options{ControllerManager: true})
 
 	var err error
-	workload, err = env.AddWorkload(ctx, drainedByClusterAPI, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}})
+	workload, err = env.AddWorkload(ctx, withControlPlane, controlplane.Options{ExtraArgs: []string{"--disable-admission-plugins=PodSecurity,ServiceAccount"}})
 	Expect(err).NotTo(HaveOccurred())
 	kubeconfig, err := env.Management.Kubeconfig(workload.Config())
 	Expect(err).NotTo(HaveOccurred())
 	_, err = infrastructure.NewCluster(ctx, env.Client, infrastructure.ClusterOptions{
-		Namespace: environment.Namespace, Name: drainedByManager, Kubeconfig: kubeconfig, WithoutControlPlane: true,
+		Namespace: environment.Namespace, Name: withoutControlPlane, Kubeconfig: kubeconfig, WithoutControlPlane: true,
 	})
 	Expect(err).NotTo(HaveOccurred())
 
-	expectations.StartManager(env, environment.ManagerOptions{Clock: now})
+	restartManager = expectations.StartRestartableManager(env, environment.ManagerOptions{Clock: now})
+	runQuickHooks()
 })

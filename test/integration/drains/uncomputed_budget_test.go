@@ -31,7 +31,7 @@ import (
 
 var _ = It("The manager evicts the other Pods of a Node, and names a budget that Kubernetes has not computed", func() {
 	h := host("uncomputed")
-	sm := h.startWithoutTimeouts(drainedByManager)
+	sm := h.startWithoutTimeouts(withoutControlPlane)
 	job := h.pod("batch") // Pods are evicted in the order of their names.
 	job.Labels = map[string]string{"job": job.Name}
 	expectations.RunPod(ctx, workload.Client, job)
