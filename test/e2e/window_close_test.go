@@ -188,18 +188,19 @@ var _ = Describe("A window that closes", func() {
 		Expect(err).NotTo(HaveOccurred())
 		var names []string
 		for _, e := range evicted {
-			if !expectations.ByManager(e) { // Count only Cluster API's evictions.
-				names = append(names, e.Name)
-			}
+			Expect(expectations.ByManager(e)).To(BeTrue(), "Cluster API does not repeat the drain")
+			names = append(names, e.Name)
 		}
 		Expect(names).To(ContainElements(moved))
-		Expect(names).NotTo(ContainElement(stays), "Cluster API leaves DaemonSets alone")
+		Expect(names).NotTo(ContainElement(stays), "a drain leaves DaemonSets alone")
 	})
 
 	It("names all Pods that outlast the drain, and none that has left", expectations.Periodic, func() {
 		end := now.TransitionTime()
 		sm := createTainted("overrun", environment.Taints(batch), schedule(environment.Window(end.Add(-time.Hour), end)),
-			func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "15s" })
+			func(sm *v1alpha1.ScheduledMachine) {
+				sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = "10s", "5s"
+			})
 		endsSlowly := func(spec *corev1.PodSpec) { spec.TerminationGracePeriodSeconds = new(int64(3600)) }
 
 		var pods []*corev1.Pod

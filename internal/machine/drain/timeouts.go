@@ -34,7 +34,8 @@ func (r Request) judge(found findings) Report {
 	started := report.Progress.Started
 	hasJoinedSince := found.nodeCreated.After(started) && !found.nodeCreated.After(r.Now)
 	waitsForPods := !found.podsAreGone && !shutdown.HasPassed(shutdown.Deadline(started, r.Timeouts.Pods), r.Now)
-	needsMoreTime := found.isEvicting || !found.volumesAreDetached // That includes a Node that could not be checked.
+	waitsForStoppingPods := found.isEvicting && !shutdown.SkipsWait(r.Timeouts.Pods)
+	needsMoreTime := waitsForStoppingPods || !found.volumesAreDetached // That includes a Node that could not be checked.
 	switch {
 	case hasJoinedSince:
 		report.Progress = shutdown.Drain{Started: r.Now}

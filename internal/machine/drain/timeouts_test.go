@@ -115,3 +115,9 @@ func TestJudgeReportsALossOnlyIfPodsOrVolumesRemain(t *testing.T) {
 		})
 	}
 }
+
+func TestJudgeWaitsForNoPodWithATimeoutOfOneSecond(t *testing.T) {
+	stopping := findings{volumesAreDetached: true, isEvicting: true}
+	report := judgeAtNoon(shutdown.Drain{Started: noon.Add(-time.Second)}, shutdown.Timeouts{Pods: time.Second, Volumes: time.Hour}, stopping)
+	NewWithT(t).Expect(report).To(And(HaveField("IsOver", true), HaveField("Loss", BeZero())))
+}

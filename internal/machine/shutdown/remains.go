@@ -86,12 +86,12 @@ func LossOf(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss 
 	}
 
 	var reasons, sentences []string
-	if r.Volumes && !skipsWait(t.Volumes) {
+	if r.Volumes && !SkipsWait(t.Volumes) {
 		reasons = append(reasons, v1alpha1.VolumeDetachTimedOutReason)
 		sentences = append(sentences, fmt.Sprintf("The volumes of Machine %s did not detach within %s, so its host is deleted while they are attached. "+
 			"Check that they still exist, and find out why they did not detach.", m.Name, t.Volumes))
 	}
-	losesPods := r.Pods && !skipsWait(t.Pods)
+	losesPods := r.Pods && !SkipsWait(t.Pods)
 	if losesPods {
 		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
 		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
@@ -127,8 +127,8 @@ const (
 	listEndInEvent = 12000
 )
 
-// skipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
-func skipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }
+// SkipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
+func SkipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }
 
 // RemainsOf returns what a terminating Machine shows about Cluster API's drain and wait for volumes. Cluster API does not
 // check the Pods after the drain, so a caller that finds none with [Node.Count] must clear Pods. now must be the real time.

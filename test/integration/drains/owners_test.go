@@ -20,7 +20,6 @@ package drains_test
 
 import (
 	"encoding/json"
-	"maps"
 	"os/exec"
 	"regexp"
 	"slices"
@@ -34,6 +33,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/rand"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
@@ -81,9 +81,12 @@ func startPool(cluster, name string, spec infrav1.HostMachineSpec) owned {
 		sp.Spec.NodeDrainTimeout = "0s"
 	}))
 
-	machines := expectations.MachineUIDs(ctx, env.Client, md)
-	Eventually(machines).Should(HaveLen(1))
-	return owned{host: host(slices.Collect(maps.Keys(machines(Default)))[0]), owner: sp}
+	machines := &clusterv1.MachineList{}
+	Eventually(func(g Gomega) []clusterv1.Machine {
+		g.Expect(env.Client.List(ctx, machines, client.InNamespace(md.Namespace), client.MatchingLabels{clusterv1.MachineDeploymentNameLabel: name})).To(Succeed())
+		return machines.Items
+	}).Should(HaveLen(1))
+	return owned{host: host(machines.Items[0].Name), owner: sp}
 }
 
 func mustMarshal(value any) []byte {
@@ -262,7 +265,7 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 
 		advice := o.message(Default)
 		Expect(runAdvice(advice, "--dry-run")).To(ContainSubstring(database.Name))
-		Expect(runAdvice(advice, "--drain-timeout=2s", "--wait")).To(ContainSubstring(database.Name))
+		Expect(runAdvice(strings.Replace(advice, "--drain-timeout 1m", "--drain-timeout 2s", 1), "--wait")).To(ContainSubstring(database.Name))
 		o.expectDeleted()
 		Eventually(expectations.Get(ctx, env.Client, o.owner)).Should(HaveField("Status.Verdict", And(
 			HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("default/"+database.Name)))))

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -36,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -191,7 +193,15 @@ func protect(node string) {
 	expectations.BlockDrain(ctx, workload.Client, expectations.NewPod(node, node))
 }
 
-func waitForBlockedDrain(machine string) {
+// waitForBlockedDrain waits until Cluster API, the ScheduledMachine or the pool's Machine reports a refused eviction.
+func waitForBlockedDrain(name string) {
 	GinkgoHelper()
-	Eventually(expectations.Get(ctx, env.Client, machineNamed(machine))).Should(Satisfy(capi.IsDrainBlocked))
+	Eventually(func(g Gomega) bool {
+		machine := expectations.Get(ctx, env.Client, machineNamed(name))(g)
+		if capi.IsDrainBlocked(machine) || scaledown.ShutdownOf(machine).Attempt.IsRefused {
+			return true
+		}
+		sm := &v1alpha1.ScheduledMachine{ObjectMeta: machineNamed(name).ObjectMeta}
+		return strings.Contains(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)(g), "cannot evict")
+	}).Should(BeTrue(), name)
 }

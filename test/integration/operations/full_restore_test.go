@@ -74,7 +74,7 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 	for _, name := range slices.Concat(busy.machines, draining.machines) {
 		protect(name)
 	}
-	draining.stop()
+	draining.stopAndDeleteMachines() // A backup lacks terminating Machines.
 	for _, name := range draining.machines {
 		waitForBlockedDrain(name)
 	}
@@ -96,9 +96,9 @@ var _ = It("A full restore from before a transition drains the surplus Machines,
 		if .kind == "HostMachine" and .metadata.name == "idle" then .spec.simulated.joinAfter = "24h" else . end' everything.json | kubectl create -f -`)
 	run(restorePoolFieldOwners)
 	run(`jq 'select(.kind == "Cluster")' everything.json | kubectl create -f -`)
-	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Cluster API has not found"))
+	Eventually(expectations.Message(ctx, env.Client, busy.sm, v1alpha1.ReadyCondition)).Should(ContainSubstring("Secret shop-kubeconfig"))
 	Eventually(condition(draining.sm, v1alpha1.NodeLeftBehindCondition)).Should(Equal("True/NodeWithoutMachine"))
-	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Cluster API has not found"))
+	Eventually(expectations.Message(ctx, env.Client, busy.md, pool.ReplicasScheduledCondition)).Should(ContainSubstring("Secret shop-kubeconfig"))
 	Expect(machineCreationsAndDeletions()).NotTo(ContainElement(HaveField("Verb", "delete")))
 
 	By("listing the differences")

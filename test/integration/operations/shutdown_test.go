@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -81,6 +82,17 @@ func (p *pair) stop() {
 	}
 }
 
+// stopAndDeleteMachines leaves the drains to Cluster API, as a rollout or a pre-drain hook would.
+func (p *pair) stopAndDeleteMachines() {
+	GinkgoHelper()
+	p.stop()
+	for _, name := range p.machines {
+		waitForBlockedDrain(name)
+		Expect(env.Client.Delete(ctx, machineNamed(name))).To(Succeed())
+	}
+	Eventually(expectations.Get(ctx, env.Client, p.md)).Should(HaveField("Spec.Replicas", HaveValue(BeZero())))
+}
+
 // beginShutdowns creates three pairs: one with a shutdown notice, one in its grace period and one that is being drained.
 // The drains of the first two are due in an hour.
 func beginShutdowns(prefix string) []*pair {
@@ -126,6 +138,10 @@ func describeShutdowns(pairs []*pair) (lines []string) {
 		lines = append(lines, fmt.Sprintf("%s: %s, grace period %q", p.md.Name, size, p.md.Annotations[sizing.GracePeriodAnnotation]))
 	}
 	for _, m := range machines() {
+		if !slices.ContainsFunc(pairs, func(p *pair) bool { return slices.Contains(p.machines, m.Name) }) {
+			continue
+		}
+
 		node := expectations.Get(ctx, workload.Client, expectations.NewNode(m.Name))(Default)
 		Expect(m.Annotations).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation), m.Name)
 		lines = append(lines, fmt.Sprintf("%s %s: notices %v, shutdown since %q, deleted at %v",
@@ -158,7 +174,13 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 	By("rolling back during the shutdowns of both versions")
 	pairs = append(pairs, beginShutdowns("later-")...)
 	due := time.Now().Add(time.Hour)
+	drainedFirst := pairs[len(pairs)-1]
+	pairs = pairs[:len(pairs)-1]
 	expectUnchangedBy(func() { runManager(earlier) })
+	for _, name := range drainedFirst.machines { // The latest release leaves the drain to Cluster API.
+		Eventually(expectations.Get(ctx, env.Client, machineNamed(name))).Should(Satisfy(capi.IsDrainBlocked))
+		Expect(expectations.Get(ctx, workload.Client, expectations.NewPod(name, name))(Default).DeletionTimestamp).To(BeNil())
+	}
 
 	By("upgrading again shortly before the announced time")
 	now := &environment.Clock{}
@@ -170,4 +192,42 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 	By("reaching the announced time")
 	now.Jump(due)
 	Eventually(machines).Should(And(HaveLen(4), HaveEach(HaveField("Name", ContainSubstring("draining")))))
+
+	By("ending the drains that Cluster API began under the latest release")
+	terminating := pairs[2]
+	expectations.Edit(ctx, env.Client, terminating.sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "2s" })
+	expectations.Edit(ctx, env.Client, terminating.sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })
+	Eventually(func() []clusterv1.Machine {
+		now.Jump(now.Now().Add(time.Second)) // The edit must settle.
+		return machines()
+	}).Should(HaveEach(HaveField("Name", HavePrefix("later-"))))
+})
+
+var _ = It("A move during blocked drains keeps the hosts, whose Nodes accept Pods again in the next window", expectations.Periodic, func() {
+	_, target := expectations.Start(environment.Options{ControllerManager: true})
+	start(environment.Options{ControllerManager: true})
+	publish()
+	run("cp -r bin/repository/addon-5spot .config/cluster-api/repository/")
+	initialize(later)
+	restartManager()
+	p := createPair("draining", environment.AlwaysOpen(), "0s")
+	p.waitUntilReady()
+	for _, name := range p.machines {
+		protect(name)
+	}
+	p.stop()
+	for _, name := range p.machines {
+		waitForBlockedDrain(name)
+	}
+	before := nodes()
+
+	moveTo(target)
+	for _, name := range p.machines {
+		waitForBlockedDrain(name)
+	}
+
+	run("kubectl delete scheduleoverrides --all")
+	Eventually(nodes).Should(HaveEach(HaveField("Spec.Unschedulable", false)))
+	Expect(nodes()).To(HaveExactElements(HaveField("UID", before[0].UID), HaveField("UID", before[1].UID)))
+	Expect(machineCreationsAndDeletions()).To(HaveLen(2), "clusterctl creates each Machine once")
 })

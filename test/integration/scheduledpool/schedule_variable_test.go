@@ -34,7 +34,7 @@ import (
 var _ = Describe("The schedule variable", expectations.Periodic, func() {
 	const blocked = "False/" + sizing.ScalingBlockedReason
 
-	It("warns about a missing drain timeout, and names the Pod that keeps the next Node from starting", func() {
+	It("warns about a missing drain timeout, names the Pod that keeps a Node, and uses that Node in the next window", func() {
 		opening, closing := openWindow()
 		md := addPool("budget", scheduled(opening, closing, 1, 0))
 		Eventually(expectations.Events(ctx, env.Client, md, pool.NoDrainTimeoutReason)).Should(HaveLen(1))
@@ -42,15 +42,16 @@ var _ = Describe("The schedule variable", expectations.Periodic, func() {
 		expectations.BlockDrain(ctx, workload.Client, podOn(node))
 
 		now.Jump(closing)
-		becomes(md, blocked)
+		Eventually(scheduledMessage(md)).Should(ContainSubstring("Pod default/%s: cannot evict", node))
 		now.Jump(opening.Add(day))
-		Eventually(scheduledMessage(md)).Should(MatchRegexp("0 of 1 Nodes are Ready: .*Pod default/%s: cannot evict", node))
+		becomes(md, inWindow)
+		Eventually(expectations.Get(ctx, workload.Client, expectations.NewNode(node))).Should(HaveField("Spec.Unschedulable", false))
 
+		now.Jump(closing.Add(day))
 		editPool("budget", func(entry *clusterv1.MachineDeploymentTopology) {
 			entry.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](1)
 		})
-		Eventually(poolNodes(md)).Should(ConsistOf(Not(Equal(node))))
-		becomes(md, inWindow)
+		Eventually(poolNodes(md)).Should(BeEmpty())
 	})
 
 	It("warns about a deferred upgrade, and names the preflight check that blocks the scale-up", func() {

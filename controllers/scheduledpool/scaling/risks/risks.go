@@ -116,8 +116,8 @@ func drainRisk(o *decide.Observed) string {
 	if !isOfTopology || hasTimeout || !closesCompletely(o) {
 		return ""
 	}
-	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a terminating Machine until the next window, "+
-		"where it takes the place of a new one: set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.Topology.Path(), o.Cluster.Name)
+	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a host running until the next window: "+
+		"set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.Topology.Path(), o.Cluster.Name)
 }
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.
