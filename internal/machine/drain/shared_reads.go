@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 )
 
-// Apply MachineDrainRules if the manager drains a Node itself.
+// Apply MachineDrainRules in a drain.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedrainrules,verbs=list
 
 // sharedReads lets the drains of all Nodes share, for one poll interval, the reads that do not depend on the Node.

@@ -150,7 +150,7 @@ func crash(manager *process.Process, places map[*v1alpha1.ScheduledMachine]*plac
 		switch made := g.made(sm); {
 		case !g.stopped(sm):
 			p.whole[sm.Spec.InfrastructureRef != nil] = made
-		case made[len(made)-1] == tainting:
+		case p.makes > 0 && made[len(made)-1] == tainting:
 			Expect(node(sm).Annotations).To(HaveKey(v1alpha1.AppliedTaintsAnnotation), "Node %s", sm.Name)
 			Expect(get(sm)).To(BeTrue())
 			Expect(sm.Status.AppliedNodeTaints).To(BeEmpty(), "the taints of Node %s were in the status before the crash", sm.Name)
@@ -200,13 +200,16 @@ func machineOf(sm *v1alpha1.ScheduledMachine) *clusterv1.Machine {
 	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 }
 
-// taintedOnce checks that the manager wrote each of the ScheduledMachine's successive Nodes once. times is the number of
+// taintedOnce checks that the manager tainted each of the ScheduledMachine's successive Nodes once. times is the number of
 // those Nodes. A write that timed out may count or not, because the audit log does not show whether it succeeded.
 func taintedOnce(sm *v1alpha1.ScheduledMachine, times int) {
 	GinkgoHelper()
-	answered := expectations.Writes(workload.ControlPlane, expectations.ByManagerExceptForNewNodes, "nodes", client.ObjectKey{Name: sm.Name})
+	appliesTaints := func(e controlplane.AuditEvent) bool { // A cordon is no server-side apply.
+		return expectations.ByManagerExceptForNewNodes(e) && strings.Contains(e.RequestURI, "force=true")
+	}
+	answered := expectations.Writes(workload.ControlPlane, appliesTaints, "nodes", client.ObjectKey{Name: sm.Name})
 	late, err := workload.Audit(func(e controlplane.AuditEvent) bool {
-		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && expectations.ByManagerExceptForNewNodes(e)
+		return e.Write() && e.Code == http.StatusGatewayTimeout && e.Resource == "nodes" && e.Name == sm.Name && appliesTaints(e)
 	})
 	Expect(err).NotTo(HaveOccurred())
 	Expect(times).To(And(BeNumerically(">=", len(answered)), BeNumerically("<=", len(answered)+len(late))),

@@ -219,8 +219,11 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 		Eventually(o.machine).Should(HaveField("Spec.ProviderID", Not(BeEmpty())))
 		expectations.Create(ctx, workload.Client, expectations.NewNode(string(o.host)))
 		database := o.protect()
-		o.stop()
+		override := o.stop()
 		o.expectBlockedBy(database)
+
+		expectations.Delete(ctx, env.Client, override)
+		Eventually(o.isCordoned).Should(BeFalse())
 	})
 
 	It("evicts nothing during a pause", func() {

@@ -73,11 +73,12 @@ var _ = Describe("A start that yields no Node with a provider ID", func() {
 		repaired, providerID := start(name+"-repaired", hold)
 		untouched, node := join(failed), join(repaired)
 
-		namesCause := And(ContainSubstring("Node "+failed.Name+" has no providerID, so it gets no taints and no drain"), ContainSubstring(advice))
+		namesCause := And(ContainSubstring("Node "+failed.Name+" has no providerID, so it gets no taints"), ContainSubstring(advice))
 		Expect(expectations.Message(ctx, env.Client, failed, v1alpha1.NodeTaintedCondition)(Default)).To(namesCause)
 		Expect(mustKubectl("5spot", "explain", failed.Name)).To(And(namesCause, Not(ContainSubstring("There is no Node"))))
-		Expect(failWindow(failed)).To(namesCause)
 		Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKeyFromObject(untouched))).To(BeEmpty())
+		Expect(failWindow(failed)).To(namesCause)
+		Eventually(expectations.Get(ctx, workload.Client, untouched)).Should(HaveField("Spec.Unschedulable", true), "the closing drains the Node")
 
 		expectations.Edit(ctx, workload.Client, node, func(n *corev1.Node) { n.Spec.ProviderID = providerID })
 		eventually(repaired, v1alpha1.NodeTaintedCondition, "True/Applied")

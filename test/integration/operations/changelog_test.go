@@ -149,3 +149,20 @@ var _ = It("The changelog's commands for v0.1.16 work at their stated moments, s
 	run(commandAfterUpgrade("v0.1.16", "kubectl delete"))
 	Expect(outputOf("kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("gaps"))
 })
+
+var _ = It("The changelog's command for the next release lists the objects that may need a step, with the CRDs of the latest release", func() {
+	start(environment.Options{})
+	sources := filepath.Join(dir, "earlier")
+	Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
+	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+
+	withoutTimeout := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "" }
+	create(env.Client, environment.ScheduledMachine(clusterName, "plain", withoutTimeout))
+	create(env.Client, environment.ScheduledMachine(clusterName, "limited"))
+	create(env.Client, environment.ScheduledMachine(clusterName, "tainted", withoutTimeout, environment.Taints("team=a:NoSchedule")))
+	create(env.Client, environment.ScheduledPool(clusterName, "sized"))
+
+	output := outputOf(must(doctest.Scripts("CHANGELOG.md", "Next release"))[0])
+	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(output, environment.Namespace+"/", "")), "\n")).To(ConsistOf(
+		"ScheduledMachine limited", "ScheduledMachine tainted", "ScheduledPool sized"))
+})

@@ -52,7 +52,7 @@ func window() (opening, closing time.Time) {
 }
 
 var _ = Describe("A pool with the schedule variable", func() {
-	It("scales up when the window opens and down when it closes, with one write each", expectations.MainPath, func() {
+	It("scales up when the window opens and down when it closes, in one step each", expectations.MainPath, func() {
 		opening, closing := window()
 		md := addPool("office", scheduled(opening, closing, 3, 1))
 		becomes(md, outOfWindow)
@@ -70,7 +70,7 @@ var _ = Describe("A pool with the schedule variable", func() {
 		Eventually(expectations.Events(ctx, env.Client, md, pool.ScaledEvent)).Should(ConsistOf(
 			HavePrefix("Scaled from 1 to 3: Active until "), HavePrefix("Scaled from 3 to 1: Inactive until ")))
 		Expect(expectations.Writes(env.Management, func(e controlplane.AuditEvent) bool { return e.FieldManager == ownership.FieldManager },
-			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(3), "one initial write, and one for each transition")
+			"machinedeployments", client.ObjectKeyFromObject(md))).To(HaveLen(4), "one initial write, one for each transition, and one after the drain")
 	})
 
 	It("applies a transition that the manager missed, and skips a window that it missed entirely", expectations.Periodic, func() {

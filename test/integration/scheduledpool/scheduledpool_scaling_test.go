@@ -35,7 +35,7 @@ import (
 )
 
 var _ = Describe("Scaling by a ScheduledPool", func() {
-	It("writes both kinds of pools once per transition, with replicas and with bounds, and never oscillates", expectations.Periodic, func() {
+	It("scales both kinds of pools once per transition, with replicas and with bounds, and never oscillates", expectations.Periodic, func() {
 		installInstanceGroups()
 		opening, closing := window()
 		fixed, autoscaled := []int32{0, 3, 0, 3, 0}, []int32{0, 1, 3, 0, 1, 3, 0}
@@ -84,6 +84,9 @@ var _ = Describe("Scaling by a ScheduledPool", func() {
 			writes := 5 // The first reconcile and four transitions.
 			if row.inside.Max != nil {
 				writes += 2 // The maximum rises when the first Node is Ready.
+			}
+			if !pool.Of(row.pool).IsMachinePool() {
+				writes += 2 // The replicas are lowered after the drain.
 			}
 			Expect(specWrites(row.pool)).To(HaveLen(writes), row.pool.GetName())
 		}

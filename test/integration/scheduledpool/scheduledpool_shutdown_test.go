@@ -180,7 +180,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(expectations.Condition(ctx, env.Client, md, clusterv1.RollingOutCondition)).Should(HavePrefix("True/"))
 
 		now.Jump(closing)
-		Eventually(scheduledMessage(md)).Should(ContainSubstring("Idle Machines are kept during the rollout"))
+		Eventually(scheduledMessage(md)).Should(ContainSubstring("Machines are kept during the rollout"))
 		now.Jump(now.Now().Add(gracePeriod))
 		Eventually(expectations.Events(ctx, env.Client, md, pool.RolloutInterruptedEvent)).Should(HaveLen(1))
 		waitForNodes(md, 0)
