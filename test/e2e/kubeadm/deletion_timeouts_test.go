@@ -78,7 +78,7 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 	DescribeTable("is deleted within its timeouts, and its successor runs Pods", func(name string, silent bool) {
 		sm := create(name, embedded(registration), func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.GracefulShutdownTimeout = "1s"
-			// The timeout must be long enough for Cluster API to try an eviction, even on a busy machine.
+			// The timeout must be long enough for the manager to try an eviction, even on a busy machine.
 			sm.Spec.NodeDrainTimeout = "35s"
 			sm.Spec.NodeVolumeDetachTimeout = "10s"
 		})
@@ -93,13 +93,11 @@ var _ = Describe("A Machine whose deletion is blocked", func() {
 		expectations.Edit(ctx, env.Client, sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.Schedule = environment.NeverOpen() })
 
 		if !silent {
-			Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/Deleting"))
+			Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(Equal("False/" + v1alpha1.WaitingForShutdownGraceReason))
 			Eventually(expectations.Message(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(ContainSubstring("disruption budget"))
 			Expect(expectations.Get(ctx, workload.Client, pod)(Default)).To(HaveField("DeletionTimestamp", BeNil()))
 		}
 
-		// Cluster API checks the timeouts every 20 seconds. If the workload cluster is unreachable, it acts within 30
-		// seconds after a timeout.
 		host := &infrav1.HostMachine{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Name}}
 		Eventually(expectations.Gone(ctx, env.Client, host)).Should(BeTrue())
 		Expect(time.Since(closed)).To(BeNumerically(">=", 35*time.Second), "the drain must use its whole timeout")

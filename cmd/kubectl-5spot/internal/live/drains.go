@@ -52,7 +52,8 @@ func (r Reader) Drains(ctx context.Context, target client.Object, pending Pendin
 	case *v1alpha1.ScheduledMachine:
 		var machine *clusterv1.Machine
 		machine, err = object.Find[clusterv1.Machine](ctx, r.management, client.ObjectKeyFromObject(target))
-		if machine != nil && metav1.IsControlledBy(machine, target) {
+		// A foreground deletion removes the Machine's owner reference, but not its label.
+		if machine != nil && (metav1.IsControlledBy(machine, target) || machine.Labels[v1alpha1.ScheduledMachineLabel] == target.Name) {
 			drains = []Drain{{Machine: machine}}
 		}
 	case *v1alpha1.ScheduledPool:

@@ -96,10 +96,8 @@ func (o *overrideOptions) decideDrainWithoutEnd(target overrideTarget, now time.
 		}
 		end = instants.Latest(closes, instants.Earliest(drained, opens, target.nextBooking(closes))) // The drain can outlast the window.
 		detail = "This skips the rest of the current window or Booking, which ends " + plan.When(closes) + "."
-	case opens.IsZero() || schedule.Overridden(state.Reason): // The stop of a SharedSchedule can be removed at any time.
+	default: // A longer override would block Bookings until the next window.
 		end = instants.Earliest(drained, opens, target.nextBooking(now))
-	default:
-		end = instants.Earliest(opens, target.nextBooking(now))
 	}
 
 	change := o.replaceOverride(target, now, end, longOverride)

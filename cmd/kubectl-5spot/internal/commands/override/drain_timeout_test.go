@@ -29,7 +29,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -65,10 +64,10 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		now    time.Time
 		want   string // A regular expression for the start of the result.
 	}{
-		{"a closed window", office(), evening, `Stopped until Dec 22 09:00\noff until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
-		{"a later Booking", booked(monday(23, 0), monday(24, 0)), evening, `Stopped until Dec 21 23:00\n`},
+		{"a closed window", office(), evening, `Stopped until Dec 21 22:01\noff until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
+		{"a later Booking", booked(monday(21, 0), monday(24, 0)), evening, `Stopped until Dec 21 21:00\n`},
 		{"a running Booking", booked(noon, monday(23, 30)), evening, `Stopped until Dec 21 23:30\n.*skips the rest`},
-		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, `Stopped until Dec 22 09:00\n`},
+		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, `Stopped until Dec 21 22:01\n`},
 		{"on demand", office(withSchedule(v1alpha1.Schedule{OnDemand: true})), noon, `Stopped until Dec 21 14:01\n`},
 		{"an open window", office(), noon, `Stopped until Dec 21 18:00\n.*when its grace period ends, Mon 2026-12-21 13:00`},
 		{"a grace period that outlasts the window", office(), monday(17, 30), `Stopped until Dec 21 19:31\n`},
@@ -113,7 +112,7 @@ func TestStopGoesOnIfThePodsCannotBeNamed(t *testing.T) {
 	g := NewWithT(t)
 	f, desk := plugintest.SleepingCluster()
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: desk.Namespace, Name: desk.Name}, Spec: clusterv1.MachineSpec{ClusterName: "dev"}}
-	machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(desk, kinds.ScheduledMachine)}
+	machine.Labels = map[string]string{v1alpha1.ScheduledMachineLabel: desk.Name} // A foreground deletion has removed its owner.
 	f.Objects = append(f.Objects, machine)
 	server := plugintest.LogInToFleet(t, f)
 
