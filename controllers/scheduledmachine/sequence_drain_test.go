@@ -144,6 +144,8 @@ func (w *world) requestsReclaim() bool {
 
 const (
 	podGracePeriod = time.Minute
+	// drainTime includes the interval after which the manager notices that the Pod has stopped.
+	drainTime = podGracePeriod + 10*time.Second
 	// noLimit outlasts every sequence.
 	noLimit = 100_000 * time.Hour
 )

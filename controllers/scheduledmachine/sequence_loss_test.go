@@ -406,7 +406,7 @@ func TestOutageThatOnlyDelaysAShutdownIsNoLoss(t *testing.T) {
 			w.managerDown = true
 			w.run(outage)
 			w.startManager()
-			g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(isOK))
+			g.Expect(w.verdictAfter(drainTime)).To(MatchRegexp(isOK))
 		})
 	}
 }

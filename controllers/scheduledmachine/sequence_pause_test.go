@@ -145,8 +145,8 @@ func TestFailedWriteDoesNotDateTheGracePeriodFromAnEarlierFault(t *testing.T) {
 		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped)
 		w.run(4 * time.Minute)
 		g.Expect(hasFailed).To(BeTrue())
-		g.Expect(w.machine()).NotTo(BeNil())
-		w.run(2 * time.Minute)
+		g.Expect(w.hasDrainCordon()).To(BeFalse())
+		w.run(time.Minute + drainTime)
 		g.Expect(w.machine()).To(BeNil())
 	})
 }
@@ -184,7 +184,7 @@ func TestHostThatJoinsDuringAPauseGetsItsTaintsAndFailsNoWindow(t *testing.T) {
 
 		w.run(time.Hour)
 		w.toggleCommandPause()
-		w.run(time.Minute)
+		w.run(drainTime)
 		g.Expect(w.machine()).To(BeNil())
 		g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
 	})

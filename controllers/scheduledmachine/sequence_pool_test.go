@@ -193,7 +193,7 @@ func TestMissingPoolKeepsTheMachineOnlyUntilItsWindowCloses(t *testing.T) {
 		g.Expect(w.machine()).NotTo(BeNil())
 		g.Expect(conditions.IsTrue(w.sm(), v1alpha1.MachineUpToDateCondition)).To(BeTrue())
 
-		g.Expect(w.verdictAfter(2 * time.Minute)).To(MatchRegexp(isReported))
+		g.Expect(w.verdictAfter(time.Minute + drainTime)).To(MatchRegexp(isReported))
 		g.Expect(w.machine()).To(BeNil())
 		g.Expect(w.verdictAfter(time.Hour)).To(MatchRegexp(isReported))
 		g.Expect(w.machine()).To(BeNil())

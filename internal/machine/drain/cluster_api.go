@@ -30,7 +30,6 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
@@ -100,8 +99,10 @@ func (c ClusterAPI) IsKnownToDrain(ctx context.Context, cluster *clusterv1.Clust
 // Drains reports whether Cluster API drains and deletes the Nodes of a Cluster that stays. It mirrors isDeleteNodeAllowed
 // in Cluster API's Machine controller.
 func (c ClusterAPI) Drains(ctx context.Context, cluster *clusterv1.Cluster) (bool, error) {
-	machines, err := index.ListMachines(ctx, c.Client, client.ObjectKeyFromObject(cluster), client.HasLabels{clusterv1.MachineControlPlaneLabel})
-	hasMachine := slices.ContainsFunc(machines, func(m clusterv1.Machine) bool { return m.DeletionTimestamp.IsZero() })
+	machines := &clusterv1.MachineList{}
+	ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: cluster.Name}
+	err := c.Client.List(ctx, machines, client.InNamespace(cluster.Namespace), ofCluster, client.HasLabels{clusterv1.MachineControlPlaneLabel})
+	hasMachine := slices.ContainsFunc(machines.Items, func(m clusterv1.Machine) bool { return m.DeletionTimestamp.IsZero() })
 	ref := cluster.Spec.ControlPlaneRef
 	if err != nil || hasMachine || !ref.IsDefined() {
 		return hasMachine, err

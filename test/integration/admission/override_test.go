@@ -63,6 +63,15 @@ var overrideRules = []rule{
 		},
 	},
 	{
+		name:    "nodeDrainTimeout is a duration from 1s to 24h, and needs the state Stopped",
+		accepts: []string{"{state: Stopped, nodeDrainTimeout: 1s}", "{state: Stopped, nodeDrainTimeout: 24h}"},
+		refuses: []refusal{
+			{"{state: Stopped, nodeDrainTimeout: 0s}", []string{"spec.nodeDrainTimeout", "must be a duration from 1s to 24h in hours, minutes and seconds, such as 10m"}},
+			{"{state: Stopped, nodeDrainTimeout: 24h1s}", []string{"spec.nodeDrainTimeout", "from 1s to 24h"}},
+			{"{state: Started, nodeDrainTimeout: 1m}", []string{"spec.nodeDrainTimeout", "nodeDrainTimeout needs the state Stopped: remove the field, or change the state"}},
+		},
+	},
+	{
 		name:    "by and reason have a maximum length",
 		accepts: []string{"{by: " + x(1024) + ", reason: " + x(256) + "}"},
 		refuses: []refusal{
