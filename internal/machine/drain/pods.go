@@ -52,12 +52,13 @@ func (v visit) listWork(ctx context.Context) (pods *capidrain.PodDeleteList, onl
 		return pods, false, err
 	}
 
-	anyOther := false
 	pods, err = v.listPods(ctx, *v.helper)
-	if err == nil {
-		anyOther = slices.ContainsFunc(pods.Pods(), func(pod *corev1.Pod) bool { return !hasReturned(pod, started) })
+	if err != nil {
+		return nil, false, err
 	}
-	return pods, !anyOther, err
+
+	isOther := func(pod *corev1.Pod) bool { return !hasReturned(pod, started) } // It can have arrived since the first list.
+	return pods, !slices.ContainsFunc(pods.Pods(), isOther), nil
 }
 
 // hasReturned reports whether a ReplicaSet has created a Pod during the drain that tolerates its cordon.

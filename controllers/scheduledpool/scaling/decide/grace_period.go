@@ -132,7 +132,9 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 
 	plan := idleShutdown{shutdowns: map[string]scaledown.Shutdown{}, unmarked: int32(len(members))}
 	for i, m := range members {
-		needsDrain := i < overdue && mayStartDrain || m.Stage == scaledown.Draining || removeIdle && m.isIdle()
+		isDue := i < overdue && mayStartDrain
+		leavesEarly := removeIdle && m.isIdle()
+		needsDrain := isDue || leavesEarly || m.Stage == scaledown.Draining
 
 		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
 		switch {
