@@ -41,10 +41,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodetaints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/reclaim"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -172,7 +171,7 @@ func (w *world) startManager() {
 	keeper := &nodes.Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: live, Recorder: recorder, StatusCache: statusCache}
 	workloadtest.Connect(&keeper.Nodes, clusterKey, w.workload)
 	writer := status.Writer{Client: cached, Live: live, Cache: statusCache, Recorder: recorder}
-	tainter := &nodetaints.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}
+	tainter := &nodes.Reconciler{Client: cached, Nodes: keeper, Clock: clock.RealClock{}}
 	w.managerDown, w.controllers = false, []*loop{
 		{Reconciler: scheduledmachine.WithoutManager(&scheduledmachine.Reconciler{
 			Client: cached, Cache: syncedCache{}, APIReader: live, StatusCache: statusCache, Recorder: recorder, Clock: clock.RealClock{},

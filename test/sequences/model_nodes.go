@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/drains"
 	machinedrain "github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -44,7 +44,7 @@ const drainTimer = "drains"
 // newDrainer returns the production controller that drains the Nodes of a pool.
 func (m *model) newDrainer(c client.Client) reconcile.Reconciler {
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
-	r := &nodes.Reconciler{Client: c, APIReader: c, Nodes: connected, Recorder: m.events, Clock: clock.RealClock{}}
+	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected, Recorder: m.events, Clock: clock.RealClock{}}
 	r.Drainer.Nodes = connected
 	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
 	return r

@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodegate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/nodegate"
 )
 
 func TestMayNeedConditionIsFalseOnlyWithoutAnyGate(t *testing.T) {

@@ -36,7 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"

@@ -14,7 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package workload
+// Package sweep removes a startup taint from all Nodes of a cluster, when Aether is uninstalled or a NodeGate is cleaned up.
+package sweep
 
 import (
 	"context"
@@ -31,7 +32,7 @@ import (
 
 // UpdateAll applies change to every Node of a cluster, and writes the Nodes that it changed. live must not read
 // from a cache. If the API server rejects a write, UpdateAll continues with the other Nodes and then returns
-// the first error. It is used to remove startup taints when Aether is uninstalled or a NodeGate is cleaned up.
+// the first error.
 func UpdateAll(ctx context.Context, live client.Client, fieldManager string, change func(*corev1.Node)) (rejected error) {
 	for page, err := range pages.List[corev1.NodeList](ctx, live) {
 		if err != nil {

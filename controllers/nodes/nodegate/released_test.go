@@ -36,7 +36,7 @@ func TestNodeGatedByAReleaseKeepsItsDeadline(t *testing.T) {
 	node := &corev1.Node{}
 	stored := &v1alpha1.NodeGate{}
 	for file, o := range map[string]any{"gated-node.yaml": node, "nodegate.yaml": stored} {
-		data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.3/" + file)
+		data, err := os.ReadFile("../../../hack/compatibility/released/stored/v0.1.3/" + file)
 		g.Expect(errors.Join(err, yaml.UnmarshalStrict(data, o))).To(Succeed())
 	}
 	agent := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceSystem, Name: "cni"}}

@@ -14,8 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodetaints contains the controller that applies a ScheduledMachine's spec.nodeTaints to its Node.
-package nodetaints
+package nodes
 
 import (
 	"context"
@@ -44,7 +43,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
@@ -77,7 +75,7 @@ type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
 	// Nodes reads and writes the Nodes of workload clusters.
-	Nodes *nodes.Keeper
+	Nodes *Keeper
 	// Clock provides the time at which schedules are evaluated.
 	Clock clock.PassiveClock
 	// WatchFilterValue limits the controller to objects whose cluster.x-k8s.io/watch-filter label has this value. If
@@ -252,7 +250,7 @@ func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Reque
 	case objects.Cluster == nil:
 		return report.NoNode(in, fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName)), nil
 	case objects.Machine == nil:
-		problem, result := leftbehind.DeleteLastNode(ctx, nodes.CloserOf(r.Nodes), req, in.Cluster, in.Object, in.LastNodeRef)
+		problem, result := leftbehind.DeleteLastNode(ctx, CloserOf(r.Nodes), req, in.Cluster, in.Object, in.LastNodeRef)
 		return report.OfCleanup(in, problem, result), result.Err
 	default:
 		return r.taintNode(ctx, req, objects, running, in)
@@ -262,7 +260,7 @@ func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Reque
 // taintNode applies the declared taints, unless the cached objects turn out to be stale or the Machine has left the stage.
 func (r *Reconciler) taintNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage, in decide.Input) (report.Report, error) {
 	isOutdated := func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, stage) }
-	return nodes.Reconcile(ctx, r.Nodes, req, in, isOutdated)
+	return Reconcile(ctx, r.Nodes, req, in, isOutdated)
 }
 
 // readObjects reads the inputs of the schedule from the cache, and adds the Machine if the ScheduledMachine controls it.

@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes performs the steps of a ScheduledPool's shutdown that need the workload cluster: it
+// Package drains performs the steps of a ScheduledPool's shutdown that need the workload cluster: it
 // counts the Pods on a Node, adds and removes the notice and closing taints, and drains the Node.
 // The controller that scales pools requests each step, and reads the result, through an annotation on the Machine.
-package nodes
+package drains
 
 import (
 	"context"

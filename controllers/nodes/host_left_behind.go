@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodetaints
+package nodes
 
 import (
 	"cmp"
@@ -33,7 +33,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -100,7 +99,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 		return ctrl.Result{}, err
 	}
 
-	confirmed, written := nodes.CloserOf(r.Nodes).Update(ctx, sm, in.Cluster, found)
+	confirmed, written := CloserOf(r.Nodes).Update(ctx, sm, in.Cluster, found)
 	if written.Outcome == workload.Done || written.Failed() {
 		reportLeftNodes(sm, confirmed)
 	}

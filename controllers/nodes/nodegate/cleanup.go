@@ -28,7 +28,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/sweep"
 )
 
 // cleanUp removes the taint and the records of a gate that no longer runs from all Nodes, and records the result.
@@ -45,7 +45,7 @@ func (c *gatedCluster) cleanUp(ctx context.Context, g selection) error {
 		g.key().RemoveRecord(node)
 	}
 
-	err := c.withClient(ctx, func(live client.Client) error { return workload.UpdateAll(ctx, live, fieldManager, remove) })
+	err := c.withClient(ctx, func(live client.Client) error { return sweep.UpdateAll(ctx, live, fieldManager, remove) })
 	c.recordCleanup(g.UID, err)
 	if err != nil {
 		return fmt.Errorf("removing the taint of NodeGate %s: %w", g.Name, err)

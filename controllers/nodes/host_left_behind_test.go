@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodetaints
+package nodes
 
 import (
 	"testing"
@@ -34,7 +34,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fakeindex"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -60,7 +59,7 @@ func newSite(t *testing.T, sm *v1alpha1.ScheduledMachine, machines ...client.Obj
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}}
 	s := &site{t: t, sm: sm, remote: fake.NewClientBuilder().Build()}
 	s.management = fakeindex.NewClientBuilder(scheme).WithStatusSubresource(sm).WithObjects(sm, cluster).WithObjects(machines...).Build()
-	keeper := &nodes.Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: s.management, Recorder: &record.FakeRecorder{}}
+	keeper := &Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: s.management, Recorder: &record.FakeRecorder{}}
 	s.reconciler = &Reconciler{Client: s.management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: keeper}
 	workloadtest.Connect(&keeper.Nodes, client.ObjectKeyFromObject(cluster), s.remote)
 	return s
@@ -181,7 +180,7 @@ func TestStatusWriteFromAStaleCacheKeepsTheNameOfTheLastNode(t *testing.T) {
 
 	updated := stale.DeepCopy()
 	updated.Status.NodeWork = &v1alpha1.NodeWork{}
-	r := &Reconciler{Client: c, Nodes: &nodes.Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: c, Recorder: &record.FakeRecorder{}}}
+	r := &Reconciler{Client: c, Nodes: &Keeper{PendingGates: workloadtest.NoPendingGates, APIReader: c, Recorder: &record.FakeRecorder{}}}
 	g.Expect(r.writeStatus(t.Context(), stale, updated)).To(Succeed())
 
 	g.Expect(updated.Status.NodeWork).NotTo(BeNil())

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodetaints
+package nodes
 
 import (
 	"testing"
@@ -26,7 +26,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -64,7 +63,7 @@ func TestIsCacheOutdated(t *testing.T) {
 			sm, machine := cached.ScheduledMachine.DeepCopy(), cached.Machine.DeepCopy()
 			test.happened(sm, machine)
 			r := &Reconciler{
-				Nodes: &nodes.Keeper{APIReader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine).Build()},
+				Nodes: &Keeper{APIReader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine).Build()},
 				Clock: clock.RealClock{},
 			}
 			got, err := r.isCacheOutdated(t.Context(), cached, running)

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package nodetaints
+package nodes
 
 import (
 	"context"
@@ -36,7 +36,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -102,7 +101,7 @@ func TestReconcileWritesNode(t *testing.T) {
 					return nil
 				},
 			}).Build()
-			r := &Reconciler{Client: management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: &nodes.Keeper{
+			r := &Reconciler{Client: management, Clock: clocktesting.NewFakePassiveClock(tuesday), Nodes: &Keeper{
 				PendingGates: workloadtest.NoPendingGates, APIReader: management, Recorder: record.NewFakeRecorder(10),
 			}}
 			workloadtest.Connect(&r.Nodes.Nodes, client.ObjectKeyFromObject(cluster), remote)
