@@ -26,7 +26,7 @@ const (
 	NodeGatedCondition = "NodeGated"
 	// NodeLeftBehindCondition is True if an earlier Machine appears to have left a Node or a host behind.
 	NodeLeftBehindCondition = "NodeLeftBehind"
-	// IdleCheckFailedCondition is True if shutdownWhenIdle cannot update the Node or count its Pods. The Node then
+	// IdleCheckFailedCondition is True if a shutdown cannot close or cordon the Node, or count its Pods. The Node then
 	// counts as busy.
 	IdleCheckFailedCondition = "IdleCheckFailed"
 	// DrainBlockedCondition exists while Cluster API cannot evict a Pod in a drain that it will end by timeout. On a
@@ -61,8 +61,7 @@ const (
 	// NodeWithoutProviderIDReason: Cluster API did not delete a stopped Node with its Machine, usually because it has no providerID.
 	// The manager's deletion has failed, or the Node may be in use for something else. Delete it if its host was reset or deleted.
 	NodeWithoutProviderIDReason = "NodeWithoutProviderID"
-	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that shutdownWhenIdle
-	// needs. The message contains the error.
+	// IdleCheckFailedReason: the workload cluster is unreachable, or has rejected a request that the shutdown needs.
 	IdleCheckFailedReason = "IdleCheckFailed"
 	// RequestsBlockedReason: a request to the management cluster is postponed because similar requests for other
 	// ScheduledMachines are hanging, usually in an admission webhook.

@@ -23,7 +23,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -53,18 +52,20 @@ const (
 type earlyPodCheck struct {
 	report.EarlyPods
 	due time.Time
+	// foundNone ends the checks, by removing the late-taints annotation.
+	foundNone bool
 }
 
-// checkEarlyPods evicts the Pods that have reached a Node before its taints, and reports those that remain. Once there is
-// none, it removes the Node's late-taints annotation. wasWritten is true if this reconcile has changed the Node.
-func (k *Keeper) checkEarlyPods(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, wasWritten bool, now time.Time) report.EarlyPods {
+// checkEarlyPods evicts the Pods that have reached a Node before its taints, and reports those that remain.
+// wasWritten is true if this reconcile has changed the Node.
+func (k *Keeper) checkEarlyPods(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, wasWritten bool, now time.Time) earlyPodCheck {
 	if node.Annotations[v1alpha1.LateTaintsAnnotation] == "" {
-		return report.EarlyPods{IsKnown: true}
+		return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true}}
 	}
 
 	check, isScheduled := k.earlyPods.Get(node.UID)
 	if !isScheduled || wasWritten {
-		check.due = now.Add(earlyPodsDelay)
+		check.due, check.foundNone = now.Add(earlyPodsDelay), false
 	}
 
 	if now.Before(check.due) {
@@ -73,7 +74,7 @@ func (k *Keeper) checkEarlyPods(ctx context.Context, req reconcile.Request, in d
 		check = k.repair(ctx, req, in, node, check, now)
 	}
 	k.earlyPods.Set(node.UID, check, 10*recheckInterval)
-	return check.EarlyPods
+	return check
 }
 
 // repair makes one attempt to evict the early Pods of a Node.
@@ -82,10 +83,7 @@ func (k *Keeper) repair(ctx context.Context, req reconcile.Request, in decide.In
 	var early []corev1.Pod
 	listed := k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
 		early, err = k.listEarlyPods(ctx, cluster, node)
-		if err != nil || len(early) > 0 {
-			return err
-		}
-		return k.Clusters.Do(ctx, cluster, func(live client.Client) error { return removeLateTaintsAnnotation(ctx, live, node) })
+		return err
 	})
 
 	late := describeLateTaints(node)
@@ -96,7 +94,7 @@ func (k *Keeper) repair(ctx context.Context, req reconcile.Request, in decide.In
 		last.RecheckAfter = earlyPodsDelay
 		return last
 	case len(early) == 0: // The next check is not due at once, because the cache can still show the annotation.
-		return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true}, due: now.Add(recheckInterval)}
+		return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true}, due: now.Add(recheckInterval), foundNone: true}
 	}
 
 	// The evictions do not use the Cluster's share of workers, which the taints of other Nodes need.
@@ -166,11 +164,4 @@ func describeRemaining(node *corev1.Node, late string, result eviction.Result) s
 		message += ". The manager keeps trying to evict these Pods, which a disruption budget or a webhook protects: " + status.JoinTruncated(blocked)
 	}
 	return message
-}
-
-// removeLateTaintsAnnotation needs no current Node, so it cannot conflict with the kubelet's writes.
-func removeLateTaintsAnnotation(ctx context.Context, live client.Client, node *corev1.Node) error {
-	patch := fmt.Appendf(nil, `{"metadata":{"uid":%q,"annotations":{%q:null}}}`, node.UID, v1alpha1.LateTaintsAnnotation)
-	err := live.Patch(ctx, node.DeepCopy(), client.RawPatch(types.MergePatchType, patch), client.FieldOwner(taints.NewNodeFieldManager))
-	return client.IgnoreNotFound(err)
 }

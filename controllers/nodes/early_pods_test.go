@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -82,7 +83,10 @@ func (l *lateNode) bind(node, kind, owner string, changes ...func(*corev1.PodSpe
 
 func (l *lateNode) checkAfter(d time.Duration, wasWritten bool) report.EarlyPods {
 	l.now = l.now.Add(d)
-	return l.keeper.checkEarlyPods(l.Context(), reconcile.Request{}, fixtures.Input(), storedNode(l.T, l.remote), wasWritten, l.now)
+	check := l.keeper.checkEarlyPods(l.Context(), reconcile.Request{}, fixtures.Input(), storedNode(l.T, l.remote), wasWritten, l.now)
+	checked := decide.Snapshot{Node: storedNode(l.T, l.remote), HasNoEarlyPods: check.foundNone}
+	NewWithT(l).Expect(l.keeper.continueShutdown(l.Context(), reconcile.Request{}, fixtures.Input(), &checked).Err).To(Succeed())
+	return check.EarlyPods
 }
 
 func (l *lateNode) pods() []corev1.Pod {

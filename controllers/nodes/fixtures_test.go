@@ -46,7 +46,7 @@ func isCurrent(context.Context) (bool, error) { return false, nil }
 
 // reconcileAndStore calls Reconcile with a current cache, and stores the conditions in the input's object.
 func reconcileAndStore(t *testing.T, k *Keeper, in decide.Input) (report.Report, error) {
-	r, err := Reconcile(t.Context(), k, reconcile.Request{}, in, isCurrent)
+	r, err := k.reconcile(t.Context(), reconcile.Request{}, in, isCurrent)
 	r.SetConditions(in.Object)
 	return r, err
 }

@@ -21,14 +21,9 @@ import (
 	"fmt"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/klog/v2"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -50,7 +45,7 @@ func (r *Reconciler) addPoolTaints(ctx context.Context, objects inputs.Objects, 
 		in.RecheckAfter = time.Minute
 	}
 
-	sources.IgnoreVariable = r.Inherited == nil
+	sources.IgnoreVariable = r.IgnoreVariable
 
 	ofPool := declared.TaintsOf(sources)
 	in.AddPoolTaints(ofPool)
@@ -71,11 +66,4 @@ func (r *Reconciler) readPool(ctx context.Context, objects inputs.Objects, name 
 
 	sources.Schedules, err = schedules.Schedules(ctx, pool.Indexed(r.Client), sources.Pool)
 	return sources, err
-}
-
-// requestsForPool maps a MachineDeployment to all ScheduledMachines of its Cluster, because a running Machine keeps its
-// pool after spec.templatesFrom is removed.
-func (r *Reconciler) requestsForPool(ctx context.Context, o client.Object) []reconcile.Request {
-	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: o.GetNamespace(), Name: pool.Of(o).ClusterName()}}
-	return index.ScheduledMachinesOf(r.Client)(ctx, cluster)
 }

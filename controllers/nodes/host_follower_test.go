@@ -32,7 +32,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
@@ -65,7 +64,6 @@ func newFollower(t *testing.T) *follower {
 	}
 	f.pool.Spec.ClusterName = sm.Spec.ClusterName
 	f.site = newSite(t, sm, f.machine, f.pool)
-	f.reconciler.Inherited = declared.Inherited
 
 	g.Expect(f.management.Get(t.Context(), client.ObjectKey{Namespace: sm.Namespace, Name: sm.Spec.ClusterName}, f.cluster)).To(Succeed())
 	f.cluster.Spec.Topology.Variables = taintsVariable(`[{"key":"general","effect":"NoExecute"}]`)
@@ -125,10 +123,10 @@ func TestReconcileReleasesAFollowerWithTheTaintsOfItsPool(t *testing.T) {
 		"the value of a ScheduledPool wins over the variable": {func(f *follower) {
 			f.override(`[{"key":"team","value":"variable","effect":"NoSchedule"}]`)
 		}, []string{ofScheduledPool}},
-		"TopologyTaints is off": {func(f *follower) { f.reconciler.Inherited = nil }, []string{ofScheduledPool}},
+		"TopologyTaints is off": {func(f *follower) { f.reconciler.IgnoreVariable = true }, []string{ofScheduledPool}},
 		"TopologyTaints is turned off later": {func(f *follower) {
 			f.reconcile()
-			f.reconciler.Inherited = nil
+			f.reconciler.IgnoreVariable = true
 		}, []string{ofScheduledPool, ofOverride}},
 		"the pool is outside the topology": {func(f *follower) {
 			outside := f.pool.DeepCopy()

@@ -21,31 +21,19 @@ import (
 	"context"
 	"slices"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
-
-// requestsForNodesOf maps a Node to the ScheduledMachines whose current or last Machine it may belong to.
-func (r *Reconciler) requestsForNodesOf(cluster client.ObjectKey) handler.MapFunc {
-	current := index.MachinesOf(r.Client, index.OfScheduledMachine)(cluster)
-	return func(ctx context.Context, o client.Object) []reconcile.Request {
-		return append(current(ctx, o), index.FormerOwnersOf(ctx, r.Client, cluster, o.(*corev1.Node))...)
-	}
-}
 
 // setNodeStatus stores the report about the Node in the status, and keeps the name of a Node that is gone.
 func setNodeStatus(sm *v1alpha1.ScheduledMachine, node report.Report) {
@@ -99,7 +87,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 		return ctrl.Result{}, err
 	}
 
-	confirmed, written := CloserOf(r.Nodes).Update(ctx, sm, in.Cluster, found)
+	confirmed, written := r.Nodes.Closer().Update(ctx, sm, in.Cluster, found)
 	if written.Outcome == workload.Done || written.Failed() {
 		reportLeftNodes(sm, confirmed)
 	}

@@ -49,7 +49,7 @@ const (
 // RecordInitialTaints records on a Machine, in memory, which taints its Node must get before it accepts Pods. The
 // scheduledmachine controller calls it before it creates the Machine, so the record costs no request.
 func (r *Reconciler) RecordInitialTaints(ctx context.Context, sm *v1alpha1.ScheduledMachine, cluster *clusterv1.Cluster, machine *clusterv1.Machine) {
-	in := r.newInput(ctx, inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}, running, nil)
+	in := r.newInput(ctx, inputs.Objects{ScheduledMachine: sm, Cluster: cluster, Machine: machine}, decide.AllTaints)
 	wanted := initial.Declaration{
 		Taints:         slices.Concat(taints.WithoutStartupKeys(in.Taints), in.Copied), // The hold also waits for the taints that Cluster API copies.
 		HasNotice:      len(sm.Spec.ShutdownNotice) > 0,

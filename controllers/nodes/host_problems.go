@@ -27,11 +27,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // reportCordon updates the NodeCordoned condition, unless the state of the Node is unknown.
 func reportCordon(sm *v1alpha1.ScheduledMachine, node report.Report) {
 	switch {
+	case node.Shutdown.Outcome == workload.Waiting: // The manager's own cordon may be about to go.
 	case node.Cordoned:
 		status.Set(sm, metav1.Condition{
 			Type: v1alpha1.NodeCordonedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.NodeCordonedReason,

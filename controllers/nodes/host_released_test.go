@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -63,9 +63,8 @@ func TestFollowerOfAReleaseKeepsItsTaints(t *testing.T) {
 				"running-scheduledmachine": objects.ScheduledMachine, "running-machine": objects.Machine, "cluster": objects.Cluster, "followed-pool": followed,
 			})
 			r := newSite(t, objects.ScheduledMachine, followed).reconciler
-			r.Inherited = declared.Inherited
 
-			in := r.newInput(t.Context(), objects, running, nil)
+			in := r.newInput(t.Context(), objects, decide.AllTaints)
 			g.Expect(in.Taints).To(ConsistOf(HaveField("Key", key)))
 			g.Expect(in.Taints).To(Equal(objects.ScheduledMachine.Status.AppliedNodeTaints), "an upgrade would evict the Node's Pods")
 		})

@@ -19,6 +19,7 @@ package nodes
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,41 +29,26 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/reclaim"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// machineStage is how far the shutdown of a Machine has progressed. It determines whether the taints of the
-// Machine's Node may still be changed.
-type machineStage int
-
-const (
-	// running means that the Machine, if there is one, is not shutting down. The Node's taints follow the spec.
-	running machineStage = iota
-	// inGracePeriod means that the Machine will be deleted after its grace period. Its Node gets the declared
-	// taints only if it was never tainted.
-	inGracePeriod
-	// terminating means that the Machine is being deleted, or is about to be deleted without a grace period. The
-	// taints of its Node are no longer changed.
-	terminating
-)
-
-func (r *Reconciler) stageOf(objects inputs.Objects) machineStage {
+// scopeOf returns which taints may change. A Machine has no grace period once it or its owner is being deleted, or with killSwitch.
+func (r *Reconciler) scopeOf(objects inputs.Objects) decide.Scope {
+	sm := objects.ScheduledMachine
 	switch {
 	case objects.Machine == nil || !r.isShuttingDown(objects):
-		return running
-	case !objects.Machine.DeletionTimestamp.IsZero() || objects.ScheduledMachine.Spec.KillSwitch:
-		return terminating
-	case objects.Cluster == nil || !objects.Cluster.DeletionTimestamp.IsZero():
-		return terminating
+		return decide.AllTaints
+	case isFrozen(objects.Cluster, objects.Machine) || !sm.DeletionTimestamp.IsZero() || sm.Spec.KillSwitch:
+		return decide.NoTaints
 	default:
-		return inGracePeriod
+		return decide.FirstTaints
 	}
 }
 
@@ -96,74 +82,79 @@ func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
 	return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: requeue.After(r.Clock.Now(), at)})
 }
 
-// reconcileShutdown reconciles the Node of a Machine that is shutting down, and writes the status. It changes that Node
-// only during a grace period. A Machine has none once it is being deleted, with killSwitch, or if its Cluster is missing
-// or being deleted.
-func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, stage machineStage, notices []string) (ctrl.Result, error) {
+// addShutdown declares the closing taint, the cordon, and what the reclaim agent needs.
+func (r *Reconciler) addShutdown(ctx context.Context, objects inputs.Objects, in *decide.Input) {
+	sm := objects.ScheduledMachine
+	in.ScheduleTime, in.ClosingTaint, in.Labels = r.Clock.Now(), v1alpha1.ClosingTaint, reclaim.NodeLabels(sm)
+	switch {
+	case in.Scope != decide.FirstTaints || !sm.Spec.ShutdownWhenIdle:
+	case idleShutdownSince(objects, in.ScheduleTime).IsZero():
+		in.Closing = decide.Keep
+	default:
+		in.Closing, in.CountsWork = decide.Add, true
+	}
+
+	isOrphaning := slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents) && !sm.DeletionTimestamp.IsZero()
+	in.Cordon = r.cordonOf(ctx, objects.Cluster, objects.Machine, !isOrphaning)
+	switch {
+	case in.WantsCordon():
+	case reclaim.IsUnderWay(objects, in.ScheduleTime):
+		in.Cordon = &shutdown.ReclaimCordon
+	case len(sm.Spec.KillIfCommands) > 0 && reclaim.IsRequested(r.peek(objects.Machine)): // It begins again at once.
+		in.Cordon = nil
+	}
+}
+
+// reconcileShutdown handles the Node of a Machine that is shutting down, and writes the status.
+func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (ctrl.Result, error) {
 	sm, original := objects.ScheduledMachine, objects.ScheduledMachine.DeepCopy()
 	conditions.Delete(sm, v1alpha1.NodeCordonedCondition) // A cordon is expected during a shutdown.
 	conditions.Delete(sm, v1alpha1.NodeGatedCondition)
-	in := r.newInput(ctx, objects, stage, notices)
 	left, leftErr := r.reconcileLeftNodes(ctx, sm, in)
 
-	if stage != inGracePeriod {
+	if in.Scope == decide.NoTaints {
 		keepUnreportedName(sm, in)
-		conditions.Delete(sm, v1alpha1.IdleCheckFailedCondition)
 		conditions.Delete(sm, v1alpha1.NodeHeldCondition) // Do not warn about a startup taint on a Node that will be deleted.
-		return left, errors.Join(leftErr, r.writeStatus(ctx, original, sm))
+		result, err := r.reconcileCordon(ctx, req, objects, in)
+		return util.LowestNonZeroResult(result, left), errors.Join(leftErr, err, r.writeStatus(ctx, original, sm))
 	}
 
 	// A Node that first becomes Ready now gets its taints, for example because the window closed while the host was
 	// booting. A Node that was already tainted keeps its taints and its status.
-	nodeReport, taintErr := r.taintNode(ctx, req, objects, stage, in)
-	if nodeReport.Seen || !decide.ReportsTainted(sm) {
-		setNodeStatus(sm, nodeReport)
+	node, err := r.writeNode(ctx, req, objects, in)
+	if node.Seen || !decide.ReportsTainted(sm) {
+		setNodeStatus(sm, node)
 	} else {
-		nodeReport.SetNodeHeld(sm) // It names the Pods that came too early, until they are gone.
+		node.SetNodeHeld(sm) // It names the Pods that came too early, until they are gone.
 	}
 
-	idleResult, idleErr := r.reconcileShutdownTaints(ctx, objects, notices, nodeReport).Requeue()
-	result := util.LowestNonZeroResult(ctrl.Result{RequeueAfter: nodeReport.RequeueAfter}, idleResult)
-	return util.LowestNonZeroResult(result, left), errors.Join(leftErr, taintErr, idleErr, r.writeStatus(ctx, original, sm))
+	if node.Shutdown.Outcome == workload.Done || node.Shutdown.Failed() {
+		clearIdleCheck(sm)
+		reportFailure(sm, in, node.Shutdown.Result)
+	}
+	if node.Shutdown.Pods != nil {
+		since := metav1.NewTime(idleShutdownSince(objects, in.ScheduleTime)).Rfc3339Copy()
+		sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: since, Pods: node.Shutdown.Pods, Example: node.Shutdown.Example}
+	}
+	return util.LowestNonZeroResult(ctrl.Result{RequeueAfter: node.RequeueAfter}, left), errors.Join(leftErr, err, r.writeStatus(ctx, original, sm))
 }
 
-// reconcileShutdownTaints sets the notices, and closes the Node to new Pods, or reopens it if shutdownWhenIdle
-// was turned off. It reports the remaining Pods in status.nodeWork, and a failure in IdleCheckFailed.
-func (r *Reconciler) reconcileShutdownTaints(ctx context.Context, objects inputs.Objects, notices []string, nodeReport report.Report) (result workload.Result) {
-	sm, now := objects.ScheduledMachine, r.Clock.Now()
-	node := shutdown.Node{
-		Nodes: &r.Nodes.Nodes, APIReader: r.Nodes.APIReader, Lists: &r.lists, Recorder: r.Nodes.Recorder,
-		Object: sm, Cluster: objects.Cluster, Machine: objects.Machine, Taint: v1alpha1.ClosingTaint, Notices: notices,
+// reconcileCordon handles a Node whose taints no longer change.
+func (r *Reconciler) reconcileCordon(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (ctrl.Result, error) {
+	conditions.Delete(objects.ScheduledMachine, v1alpha1.IdleCheckFailedCondition)
+	if in.Cordon == nil || !objects.Cluster.DeletionTimestamp.IsZero() {
+		return ctrl.Result{}, nil
 	}
 
-	var work shutdown.Work
-	since := idleShutdownSince(objects, now)
-	unlinked := decide.UnlinkedNodeNames(sm, objects.Machine)
-	switch {
-	case !since.IsZero() && len(unlinked) > 0:
-		work, result = node.CountUnlinked(ctx, now, unlinked)
-	case !objects.Machine.Status.NodeRef.IsDefined():
-		clearIdleCheck(sm)
-	case !since.IsZero():
-		work, result = node.Close(ctx, now)
-	case nodeReport.Closed && !sm.Spec.ShutdownWhenIdle:
-		result = node.Reopen(ctx)
-	case len(notices) > 0 || nodeReport.Notified:
-		result = node.Notify(ctx)
-	default:
-		clearIdleCheck(sm)
-	}
+	node, err := r.writeNode(ctx, req, objects, in)
+	reportFailure(objects.ScheduledMachine, in, node.Shutdown.Result)
+	return ctrl.Result{RequeueAfter: node.RequeueAfter}, err
+}
 
-	if result.Failed() {
-		sm.Status.NodeWork = nil
+func reportFailure(sm *v1alpha1.ScheduledMachine, in decide.Input, result workload.Result) {
+	if isShutdownProblem(in, result) {
 		status.Set(sm, metav1.Condition{Type: v1alpha1.IdleCheckFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.IdleCheckFailedReason, Message: result.Message})
-	} else if result.Outcome == workload.Done {
-		clearIdleCheck(sm)
 	}
-	if work.Pods != nil {
-		sm.Status.NodeWork = &v1alpha1.NodeWork{ShutdownSince: metav1.NewTime(since).Rfc3339Copy(), Pods: work.Pods, Example: work.Example}
-	}
-	return result
 }
 
 func clearIdleCheck(sm *v1alpha1.ScheduledMachine) {

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -66,7 +67,7 @@ func TestIsCacheOutdated(t *testing.T) {
 				Nodes: &Keeper{APIReader: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sm, machine).Build()},
 				Clock: clock.RealClock{},
 			}
-			got, err := r.isCacheOutdated(t.Context(), cached, running)
+			got, err := r.isCacheOutdated(t.Context(), cached, decide.AllTaints)
 			if err != nil || got != test.want {
 				t.Errorf("outdated = %t, %v; want %t", got, err, test.want)
 			}

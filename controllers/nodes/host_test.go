@@ -40,7 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
-// During the grace period, the Node is read from the cache to find out whether it was ever tainted.
+// During a shutdown, the Node is read from the cache to find out whether it was ever tainted, or has a cordon to remove.
 func TestReconcileWritesNode(t *testing.T) {
 	tuesday := time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 	markDeleted := func(o client.Object) {
@@ -67,14 +67,14 @@ func TestReconcileWritesNode(t *testing.T) {
 			sm.Spec.Schedule = onSundays().Spec.Schedule
 			sm.Spec.Schedule.Enabled = ptr.To(false)
 		}, true, true},
-		"killSwitch": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, false, false},
+		"killSwitch": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { sm.Spec.KillSwitch = true }, true, false},
 		"it is paused": {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) {
 			sm.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		}, false, false},
 		"its Machine is paused": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) {
 			machine.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 		}, false, false},
-		"it is being deleted":              {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { markDeleted(sm) }, false, false},
+		"it is being deleted":              {func(sm *v1alpha1.ScheduledMachine, _ *clusterv1.Machine) { markDeleted(sm) }, true, false},
 		"another user deleted its Machine": {func(_ *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) { markDeleted(machine) }, false, false},
 	} {
 		t.Run(what, func(t *testing.T) {
@@ -112,7 +112,7 @@ func TestReconcileWritesNode(t *testing.T) {
 	}
 }
 
-func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneNode(t *testing.T) {
+func TestReconcileKeepsNoExecuteTaintsOffAControlPlaneHost(t *testing.T) {
 	role := map[string]string{"rke.cattle.io/control-plane-role": "true"}
 	for name, row := range map[string]struct{ declared, actual map[string]string }{
 		"the Machine has the label":             {actual: role},

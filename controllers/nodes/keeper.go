@@ -14,18 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nodes brings the declared taints to the Node of a Machine. The nodetaints and topologytaints controllers
-// share it. [Reconcile] has four steps: it observes the Node, plans the changes with [decide.For], writes them, and
-// computes the status with [report.Of]. It also evicts the Pods that have reached a Node before its taints.
-//
-// Changes are planned from the cached Node and sent in a single request. After a conflict, the Node
-// is read again without the cache. The applied-taints annotation is part of the same request, so a crash
-// cannot lose track of a taint.
 package nodes
 
 import (
 	"cmp"
 	"context"
+	"errors"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -35,16 +29,19 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/leftnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// Keeper reconciles the taints of workload cluster Nodes on behalf of one controller.
+// Keeper reads and writes the Nodes of workload clusters.
 type Keeper struct {
 	workload.Nodes
 	// APIReader reads from the management cluster without the cache. It is used before writes that stale data would
@@ -64,50 +61,81 @@ type Keeper struct {
 	// earlyPods is kept in memory too. After a restart, the Nodes' late-taints annotations show which checks remain.
 	earlyPods memo.Expiring[types.UID, earlyPodCheck]
 	evictor   eviction.Evictor
+	reads     drain.SharedReads
+	// lacksAether holds the Clusters in which a read has just found no Aether.
+	lacksAether memo.Expiring[client.ObjectKey, bool]
 }
 
-// CloserOf returns a Closer that uses the clients of a Keeper.
-func CloserOf(k *Keeper) leftbehind.Closer {
-	return leftbehind.Closer{Nodes: &k.Nodes, APIReader: k.APIReader, Recorder: k.Recorder, Deletions: &k.Deletions}
+// Closer returns a Closer that uses the clients of the Keeper.
+func (k *Keeper) Closer() leftnodes.Closer {
+	return leftnodes.Closer{Nodes: &k.Nodes, APIReader: k.APIReader, Recorder: k.Recorder, Deletions: &k.Deletions}
 }
 
 // OutdatedFunc reports whether the cached objects that declare the taints are stale. If so, the Node is not changed,
 // and the update of the cache triggers another reconcile.
 type OutdatedFunc func(context.Context) (bool, error)
 
-// Reconcile applies the declared taints to the Machine's Node. req is the request that the controller is reconciling.
+// reconcile brings what the input declares to the Machine's Node. req is the request that the controller is reconciling.
 // The caller must store the report, even after an error.
-func Reconcile(ctx context.Context, k *Keeper, req reconcile.Request, in decide.Input, isOutdated OutdatedFunc) (report.Report, error) {
+func (k *Keeper) reconcile(ctx context.Context, req reconcile.Request, in decide.Input, isOutdated OutdatedFunc) (report.Report, error) {
 	in.OmitStartupKeys()
 
-	var first, last decide.Decision
-	result := k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
-		first, last, err = k.reconcileNode(ctx, in, isOutdated)
+	var o report.Outcome
+	var s decide.Snapshot
+	isCurrent := false
+	o.Result = k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
+		if s, err = k.observe(ctx, in); err != nil {
+			o.First = decide.Decision{State: decide.Unchecked, Node: s.Node}
+			o.Last = o.First
+			return err
+		}
+
+		o.First = decide.For(in, s)
+		o.Last, isCurrent = o.First, !s.SearchFailed
+		if o.First.State == decide.Due {
+			o.Last, err = k.applyTaints(ctx, in, s, o.First, isOutdated)
+			s.Node, isCurrent = cmp.Or(o.Last.Node, s.Node), o.Last.Node != nil
+		}
 		return err
 	})
 
-	outcome := report.Outcome{First: first, Last: last, Result: result}
-	node := cmp.Or(last.Node, first.Node)
-	if node != nil && result.Outcome == workload.Done {
-		wasWritten := first.State == decide.Due
-		outcome.EarlyPods = k.checkEarlyPods(ctx, req, in, node, wasWritten, time.Now())
+	if s.Node != nil && o.Result.Outcome == workload.Done && in.Scope.HasDeclaredTaints() {
+		check := k.checkEarlyPods(ctx, req, in, s.Node, o.First.State == decide.Due, time.Now())
+		o.EarlyPods, s.HasNoEarlyPods = check.EarlyPods, check.foundNone
 	}
-	return report.Of(in, outcome, time.Now()), result.Err
+
+	switch {
+	case isCurrent: // A declared taint that is refused must not keep the Node from being closed or cordoned.
+		o.Shutdown = k.continueShutdown(ctx, req, in, &s)
+		if o.Last.Node != nil {
+			o.Last.Node = s.Node
+		}
+	case o.Result.Outcome == workload.Done: // The cache is stale or unreadable, and its update triggers another reconcile.
+		o.Shutdown.Outcome = workload.Waiting
+	default:
+		o.Shutdown.Outcome, o.Shutdown.Message = o.Result.Outcome, o.Result.Message
+	}
+	return report.Of(in, o, time.Now()), errors.Join(o.Result.Err, o.Shutdown.Err)
 }
 
-// reconcileNode returns the decisions about the Node before and after the write.
-func (k *Keeper) reconcileNode(ctx context.Context, in decide.Input, isOutdated OutdatedFunc) (first, last decide.Decision, err error) {
-	snapshot, err := k.observe(ctx, in)
-	if err != nil {
-		unchecked := decide.Decision{State: decide.Unchecked, Node: snapshot.Node}
-		return unchecked, unchecked, err
+// continueShutdown patches the Node of the snapshot if it needs that, and then counts its work if the input asks for it.
+func (k *Keeper) continueShutdown(ctx context.Context, req reconcile.Request, in decide.Input, s *decide.Snapshot) (r report.Shutdown) {
+	r.Outcome = workload.Done
+	if d := decide.For(in, *s); d.Patch != nil {
+		r.Result = k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) error {
+			written, err := k.write(ctx, live, in, decide.Decision{Patch: d.Patch})
+			if errors.Is(err, taints.ErrNodeGone) {
+				return taints.ErrStale // The cache is about to show that.
+			}
+			if err == nil && s.Node != nil {
+				s.Node = written
+			}
+			return err
+		})
 	}
 
-	first = decide.For(in, snapshot)
-	if first.State != decide.Due {
-		return first, first, nil
+	if r.Outcome != workload.Done || !in.CountsWork {
+		return r
 	}
-
-	last, err = k.write(ctx, in, snapshot, first, isOutdated)
-	return first, last, err
+	return k.countWork(ctx, req, in, *s)
 }

@@ -51,7 +51,7 @@ func TestReconcileChangesNeitherTheInputNorItsObjects(t *testing.T) {
 	in := newInput()
 	k := newKeeper(fake.NewClientBuilder().WithObjects(fixtures.HeldNode()).Build())
 
-	g.Expect(Reconcile(t.Context(), k, reconcile.Request{}, in, isCurrent)).To(HaveField("Applied", in.Taints))
+	g.Expect(k.reconcile(t.Context(), reconcile.Request{}, in, isCurrent)).To(HaveField("Applied", in.Taints))
 	g.Expect(in).To(Equal(newInput()))
 }
 
@@ -61,7 +61,7 @@ func TestReconcileAppliesNoTaintThatAnAgentRemoves(t *testing.T) {
 	in.Taints = append(in.Taints, v1alpha1.NodeTaint{Key: "node.cilium.io/agent-not-ready", Effect: "NoSchedule"})
 	k := newKeeper(fake.NewClientBuilder().WithObjects(fixtures.ReadyNode()).Build())
 
-	NewWithT(t).Expect(Reconcile(t.Context(), k, reconcile.Request{}, in, isCurrent)).To(HaveField("Applied", others))
+	NewWithT(t).Expect(k.reconcile(t.Context(), reconcile.Request{}, in, isCurrent)).To(HaveField("Applied", others))
 }
 
 // If Reconcile overwrote the status before it had tried to connect, every restart would report all clusters as unreachable.
@@ -99,7 +99,7 @@ func TestReconcileDoesNotBlameTheWorkloadClusterForManagementErrors(t *testing.T
 			in := fixtures.Input()
 			k := newKeeper(fake.NewClientBuilder().WithObjects(fixtures.ReadyNode()).Build())
 
-			r, err := Reconcile(t.Context(), k, reconcile.Request{}, in, func(context.Context) (bool, error) { return true, trouble })
+			r, err := k.reconcile(t.Context(), reconcile.Request{}, in, func(context.Context) (bool, error) { return true, trouble })
 			g.Expect(err).To(MatchError(trouble))
 
 			r.SetConditions(in.Object)
@@ -147,6 +147,6 @@ func TestReconcileDoesNotWriteANodeFromAStaleCache(t *testing.T) {
 	remote := fake.NewClientBuilder().WithObjects(fixtures.ReadyNode()).Build()
 	isStale := func(context.Context) (bool, error) { return true, nil }
 
-	g.Expect(Reconcile(t.Context(), newKeeper(remote), reconcile.Request{}, fixtures.Input(), isStale)).To(HaveField("Seen", false))
+	g.Expect(newKeeper(remote).reconcile(t.Context(), reconcile.Request{}, fixtures.Input(), isStale)).To(HaveField("Seen", false))
 	g.Expect(storedNode(t, remote).Spec.Taints).To(BeEmpty())
 }

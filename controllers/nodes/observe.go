@@ -22,7 +22,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -30,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -38,16 +38,18 @@ import (
 // observe reads the Machine's Node and its NodeGates from the caches. After an error, the snapshot has the Node if that
 // was read.
 func (k *Keeper) observe(ctx context.Context, in decide.Input) (s decide.Snapshot, err error) {
-	s.Node, err = k.Find(in.Machine)
-	if err != nil {
+	match, err := k.find(ctx, in)
+	s.Node, s.Likely = match.AtLeast(capi.Certain), match.AtLeast(capi.Likely)
+	hasHost := in.Machine.Spec.ProviderID != "" || in.Machine.Status.NodeRef.IsDefined()
+	switch {
+	case err != nil && hasHost:
 		return s, err
-	}
-	if s.Node == nil {
-		s.Unlinked, s.SearchFailed = k.findUnlinked(in)
+	case s.Node == nil:
+		s.Unlinked, s.SearchFailed = unlinkedNode(in, match.Node), err != nil
 		return s, nil
 	}
 
-	mayBeReleased := taints.IsHeld(s.Node) && util.IsNodeReady(s.Node)
+	mayBeReleased := in.Scope.HasDeclaredTaints() && taints.IsHeld(s.Node) && util.IsNodeReady(s.Node)
 	if mayBeReleased {
 		s.PendingGates, err = k.PendingGates(ctx, in.Cluster, s.Node)
 		s.GatesProblem, err = availability.Split(err)
@@ -61,42 +63,33 @@ func (k *Keeper) observe(ctx context.Context, in decide.Input) (s decide.Snapsho
 	return s, nil
 }
 
-// findUnlinked returns a Node without a providerID that appears to be the Machine's, or nil. A new Node need not be
-// Ready, because its CNI can wait for the cloud controller manager too.
-func (k *Keeper) findUnlinked(in decide.Input) (node *corev1.Node, failed bool) {
-	isNamed := in.LastNodeRef != nil || in.Machine.Status.NodeRef.IsDefined()
-	if isNamed {
-		return nil, false
+// find returns the cached Node, or reads it again if the input asks for that.
+func (k *Keeper) find(ctx context.Context, in decide.Input) (workload.Match, error) {
+	match, err := k.Find(in.Machine)
+	if match.Node == nil || !in.NeedsFreshNode {
+		return match, err
+	}
+
+	err = k.Clusters.Do(ctx, client.ObjectKeyFromObject(in.Cluster), func(live client.Client) (err error) {
+		match.Node, err = object.Find[corev1.Node](ctx, live, client.ObjectKeyFromObject(match.Node))
+		return err
+	})
+	return match, err
+}
+
+// unlinkedNode returns the found Node if the status must say that it lacks a providerID, and otherwise nil. A new Node need
+// not be Ready, because its CNI can wait for the cloud controller manager too.
+func unlinkedNode(in decide.Input, node *corev1.Node) *corev1.Node {
+	if node == nil || node.Spec.ProviderID != "" || in.LastNodeRef != nil {
+		return nil
 	}
 
 	// An older Node that was reported for this Machine still counts if it is no longer Ready, because it can still have Pods.
 	wasReported := decide.ReportsUnlinkedNode(in.Object) &&
 		!conditions.GetLastTransitionTime(in.Object, v1alpha1.NodeTaintedCondition).Before(&in.Machine.CreationTimestamp)
-
-	node, known := k.findByName(in, func(node *corev1.Node) bool {
-		return wasReported || !isOlderThanMachine(node, in.Machine) || capi.BecameReadyAfter(node, in.Machine)
-	})
-	return node, !known
-}
-
-func isOlderThanMachine(node *corev1.Node, machine *clusterv1.Machine) bool {
-	return machine == nil || node.CreationTimestamp.Before(&machine.CreationTimestamp)
-}
-
-// findByName returns a matching Node without a providerID that has the name of the Machine or its host, or nil.
-// Cluster API cannot link such a Node to its Machine, so there is no nodeRef to follow.
-// known is false if the workload cluster could not be read.
-func (k *Keeper) findByName(in decide.Input, matches func(*corev1.Node) bool) (found *corev1.Node, known bool) {
-	for _, candidate := range in.LikelyNodeNames() {
-		node, err := k.Clusters.GetNode(client.ObjectKeyFromObject(in.Cluster), candidate)
-		if err != nil {
-			return nil, false
-		}
-
-		lacksProviderID := node != nil && node.Spec.ProviderID == ""
-		if lacksProviderID && matches(node) {
-			return node.DeepCopy(), true
-		}
+	isOfLastWindow := node.CreationTimestamp.Before(&in.Machine.CreationTimestamp) && !capi.BecameReadyAfter(node, in.Machine)
+	if isOfLastWindow && !wasReported {
+		return nil
 	}
-	return nil, true
+	return node
 }

@@ -20,18 +20,16 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -44,8 +42,25 @@ const maxWriteAttempts = 5
 // errOutdated means that a Node write was skipped because it was planned from stale cached objects.
 var errOutdated = errors.New("the cached objects are out of date")
 
-// write applies a decision that is due, and returns the decision that describes the Node afterwards.
-func (k *Keeper) write(ctx context.Context, in decide.Input, s decide.Snapshot, due decide.Decision, isOutdated OutdatedFunc) (decide.Decision, error) {
+// write is the only function that changes the Node of a Machine. It applies the plan of a decision that is due, and otherwise
+// sends the patch. Either is one request, which fails if the Node has changed since it was read.
+func (k *Keeper) write(ctx context.Context, live client.Client, in decide.Input, d decide.Decision) (written *corev1.Node, err error) {
+	plan := d.Plan
+	if d.State == decide.Due {
+		written, err = taints.Apply(ctx, live, d.Node, plan)
+	} else {
+		plan = d.Patch.Taints
+		written, err = taints.Write(ctx, live, d.Patch.Before, v1alpha1.NodeFieldManager, d.Patch.After.DeepCopyInto)
+	}
+
+	if err == nil && !plan.Empty() {
+		workload.ReportTaints(ctx, k.Recorder, in.Object, written, plan)
+	}
+	return written, err
+}
+
+// applyTaints applies a decision that is due, and returns the decision that describes the Node afterwards.
+func (k *Keeper) applyTaints(ctx context.Context, in decide.Input, s decide.Snapshot, due decide.Decision, isOutdated OutdatedFunc) (decide.Decision, error) {
 	var last decide.Decision
 	err := k.Clusters.Do(ctx, client.ObjectKeyFromObject(in.Cluster), func(live client.Client) (err error) {
 		last, err = k.applyWithRetry(ctx, live, in, s, isOutdated)
@@ -68,7 +83,7 @@ func (k *Keeper) write(ctx context.Context, in decide.Input, s decide.Snapshot, 
 // the cache may not even show the controller's own last write.
 func (k *Keeper) applyWithRetry(ctx context.Context, live client.Client, in decide.Input, s decide.Snapshot, isOutdated OutdatedFunc) (d decide.Decision, err error) {
 	if taints.IsHeld(s.Node) { // The write that ends the hold may have to add Aether's startup taint.
-		s.Aether, err = workload.ReadAetherAgent(ctx, live, s.Node)
+		s.Aether, err = k.readAether(ctx, live, in, s.Node)
 		if err != nil {
 			return d, err
 		}
@@ -90,10 +105,9 @@ func (k *Keeper) applyWithRetry(ctx context.Context, live client.Client, in deci
 			return d, nil
 		}
 
-		written, err := taints.Apply(ctx, live, s.Node, d.Plan)
+		written, err := k.write(ctx, live, in, d)
 		if err == nil {
 			observeInitialTaintDelay(in, s.Node, time.Now())
-			k.reportWrite(ctx, in, d.Plan, written)
 			return k.countRestores(d, written), nil
 		}
 		if !errors.Is(err, taints.ErrStale) || attempt == maxWriteAttempts {
@@ -118,29 +132,22 @@ func readAgain(ctx context.Context, live client.Reader, machine *clusterv1.Machi
 		return nil, fmt.Errorf("reading Node %s: %w", before.Name, err)
 	case taints.IsHeld(node) && !taints.IsHeld(before): // It has registered again, and its gates have not been checked.
 		return nil, errOutdated
-	case !workload.IsNodeOf(machine, node):
+	case capi.LinkOf(machine, node) != capi.Certain:
 		return nil, errOutdated
 	}
 	return node, nil
 }
 
-// reportWrite reports a successful write in the log, the metrics and an Event.
-func (k *Keeper) reportWrite(ctx context.Context, in decide.Input, plan taints.Plan, node *corev1.Node) {
-	ctrl.LoggerFrom(ctx).Info("Applied taints", "Node", klog.KObj(node), "change", plan.Summary())
-
-	// The automatic hold comes and goes without a report.
-	plan.Removed = slices.DeleteFunc(slices.Clone(plan.Removed), func(t v1alpha1.NodeTaint) bool {
-		return taints.IsAutomaticHold(corev1.Taint{Key: t.Key, Value: t.Value})
-	})
-	workload.NodeWrites.WithLabelValues(plan.WriteReason()).Inc()
-
-	changesTaints := len(plan.Added)+len(plan.Updated)+len(plan.Removed) > 0
-	if changesTaints {
-		k.Recorder.Eventf(in.Object, corev1.EventTypeNormal, v1alpha1.NodeTaintsAppliedEvent, "Node %s: %s", node.Name, plan.Summary())
+// readAether lets the Nodes that are released together share the answer that their Cluster lacks Aether.
+func (k *Keeper) readAether(ctx context.Context, live client.Reader, in decide.Input, node *corev1.Node) (*gate.AetherAgent, error) {
+	cluster := client.ObjectKeyFromObject(in.Cluster)
+	if lacksAether, _ := k.lacksAether.Get(cluster); lacksAether {
+		return nil, nil
 	}
-	if plan.RecordError != nil {
-		ctrl.LoggerFrom(ctx).Error(plan.RecordError, "Replaced the Node's invalid taint ownership annotation; previously applied taints stay on the Node but are no longer managed", "Node", klog.KObj(node))
-	}
+
+	agent, err := workload.ReadAetherAgent(ctx, live, node)
+	k.lacksAether.Set(cluster, agent == nil && err == nil, time.Second)
+	return agent, err
 }
 
 // countRestores remembers the taints that a write has restored, and returns the decision that describes the written Node.

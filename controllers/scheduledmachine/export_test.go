@@ -19,6 +19,7 @@ package scheduledmachine
 import (
 	"context"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/util/workqueue"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -26,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
@@ -56,6 +58,11 @@ func IsNews(r *Reconciler, before, after client.Object) bool {
 		return before == nil || r.isNews(event.UpdateEvent{ObjectOld: before, ObjectNew: after})
 	case *clusterv1.Machine:
 		return expectations.Create(event.CreateEvent{Object: after})
+	case *corev1.Node:
+		return before != nil && shutdown.CordonChanged.Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})
+	}
+	if _, wasNode := before.(*corev1.Node); wasNode {
+		return false
 	}
 	_, wasMachine := before.(*clusterv1.Machine)
 	return !wasMachine || expectations.Delete(event.DeleteEvent{Object: before})

@@ -404,23 +404,24 @@ func TestOrphaningRetriesAFailedUncordon(t *testing.T) {
 		w.run(time.Minute)
 		w.orphan()
 		w.writesUntilFailure = 1
-		w.run(11 * time.Second)
+		w.run(time.Minute)
 		g.Expect(w.sm().Finalizers).To(ConsistOf(metav1.FinalizerOrphanDependents))
 		g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
 	})
 }
 
-func TestOrphaningWaitsOnlyFiveMinutesForANodeThatCannotBeChanged(t *testing.T) {
+func TestOrphaningDoesNotWaitForANodeThatCannotBeChanged(t *testing.T) {
 	runDrainExample(t, func(g Gomega, w *world) {
 		w.closeWindow()
 		w.run(time.Minute)
 		w.workload.admit = func(string, string) error { return apierrors.NewServiceUnavailable("overloaded") }
 		w.orphan()
-		w.run(5*time.Minute - time.Second)
-		g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(MatchRegexp("Waiting to orphan .*overloaded"))
-
-		w.run(2 * time.Second)
+		w.run(time.Second)
 		g.Expect(w.sm().Finalizers).To(ConsistOf(metav1.FinalizerOrphanDependents))
+
+		w.workload.admit = w.admit
+		w.run(time.Minute)
+		g.Expect(w.node().Spec.Unschedulable).To(BeFalse())
 		g.Expect(w.isTerminating()).To(BeFalse())
 	})
 }

@@ -178,7 +178,7 @@ func (w *world) startManager() {
 			Nodes: workloadtest.Connect(&workload.Nodes{}, clusterKey, w.workload), RecordInitialTaints: tainter.RecordInitialTaints,
 			Answers:                func(context.Context, client.ObjectKey) (bool, time.Time) { return true, time.Now() },
 			DeletePredecessorNodes: func(context.Context, *v1alpha1.ScheduledMachine) error { return nil },
-		}), watches: append([]string{"MachineDeployment"}, managementKinds...)},
+		}), watches: append([]string{"MachineDeployment", "Node"}, managementKinds...)},
 		{Reconciler: tainter, minDelay: time.Minute,
 			watches: append([]string{"ScheduledMachine", "Machine", "Cluster", "Node"}, bookingNames...)},
 		{Reconciler: &reclaim.Reconciler{Client: cached, Nodes: &keeper.Nodes, Status: writer, Clock: clock.RealClock{}}, minDelay: time.Hour,

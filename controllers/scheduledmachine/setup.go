@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
@@ -74,8 +75,6 @@ const controllerName = "scheduledmachine"
 // +kubebuilder:rbac:groups="",resources=events,verbs=create;patch
 // Wait for the previous Machine's Metal3DataClaim to be deleted before creating a Metal3Machine with the same name.
 // +kubebuilder:rbac:groups=infrastructure.cluster.x-k8s.io,resources=metal3dataclaims,verbs=get
-// Find the Pods that Cluster API's drain skips, so that shutdownWhenIdle does not wait for them.
-// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedrainrules,verbs=list
 // Set the UpToDate condition, which Cluster API leaves to the owner of a Machine.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines/status,verbs=patch
 
@@ -115,6 +114,8 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 		return c.Watch(source.Kind(mgr.GetCache(), kind, r.enqueueOwner(), metadataChanged(), predicates.ResourceNotPaused(mgr.GetScheme(), log)))
 	}
 
+	r.Nodes.NodeChanged = shutdown.CordonChanged
+	r.Nodes.Requests = index.MachinesOf(r.Client, func(m *clusterv1.Machine) bool { return !shutdown.DrainOf(m).Started.IsZero() })
 	return r.Nodes.Attach(c, r.actor.Writes.Workers)
 }
 

@@ -114,7 +114,7 @@ var conditionSections = []section{{
 	id:    "Reasons of Events on a ScheduledMachine",
 	block: "MachineCreatedEvent",
 	omit:  []string{"TargetNotFoundEvent"},
-	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent", "leftbehind.NodeDeletedEvent", "remotemachines.FinalizerRemovedEvent"},
+	add:   []string{"MachineReplacedEvent", "DrainTimedOutEvent", "leftnodes.NodeDeletedEvent", "remotemachines.FinalizerRemovedEvent"},
 }, {
 	text: "## ScheduledPool\n\n" +
 		"A ScheduledPool has the conditions `Ready`, `Stalled`, `Paused` and [`ScheduleActive`](#scheduleactive), and repeats the\n" +

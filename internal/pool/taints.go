@@ -120,7 +120,7 @@ func taintSources(schedules []*v1alpha1.ScheduledPool) (valid []*v1alpha1.Schedu
 			obstacle = &sizing.Obstacle{Reason: sizing.SchedulePausedReason, Message: "ScheduledPool " + sp.Name + " is paused: unpause it"}
 		}
 		switch {
-		case pause.Freezes(nil, sp):
+		case pause.Forbids(pause.Upkeep, nil, sp):
 		case inputs.HasInvalidSelector(sp) || len(taints.Validate(sp.Spec.NodeTaints, nil)) > 0:
 			obstacle = &sizing.Obstacle{Reason: v1alpha1.InvalidTaintsReason, Message: "ScheduledPool " + sp.Name + " is invalid: fix it"}
 		default:

@@ -27,8 +27,7 @@ import (
 )
 
 // A closing taint keeps new Pods off a Node while its Machine waits for the Node to become idle
-// (shutdownWhenIdle). Its key is v1alpha1.ClosingTaint or v1alpha1.PoolClosingTaint. If the shutdown is
-// cancelled, a [Plan] removes the former and [Reopen] removes the latter.
+// (shutdownWhenIdle). Its key is v1alpha1.ClosingTaint or v1alpha1.PoolClosingTaint.
 
 // Close returns a function for [Write] that adds a closing taint to a Node that lacks it. The taint's timeAdded is set to now.
 func Close(key string, now time.Time) func(*corev1.Node) {
@@ -41,9 +40,9 @@ func Close(key string, now time.Time) func(*corev1.Node) {
 	}
 }
 
-// Reopen returns a function for [Write] that removes a closing taint from a Node.
-func Reopen(key string) func(*corev1.Node) {
-	return func(node *corev1.Node) {
+// Reopen is a function for [Write] that removes each closing taint from a Node.
+func Reopen(node *corev1.Node) {
+	for _, key := range []string{v1alpha1.ClosingTaint, v1alpha1.PoolClosingTaint} {
 		node.Spec.Taints = slices.DeleteFunc(node.Spec.Taints, isNoScheduleWithKey(key))
 	}
 }

@@ -26,57 +26,102 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
-// Find returns the Node of a Machine from the cache, or nil if there is none. The Node must not be modified. Call
-// Find within [Nodes.Do], which classifies its errors.
-func (n *Nodes) Find(machine *clusterv1.Machine) (*corev1.Node, error) {
-	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
-	node, err := n.findNode(cluster, machine)
+// Match is the Node that is most likely a Machine's. It is zero if there is none.
+type Match struct {
+	Node *corev1.Node
+	Link capi.Link
+}
+
+// AtLeast returns the Node if its link is strong enough, and otherwise nil.
+func (m Match) AtLeast(link capi.Link) *corev1.Node {
+	if m.Link < link {
+		return nil
+	}
+	return m.Node
+}
+
+// Find returns the Node of a Machine from the cache. It does not wait for the nodeRef: Cluster API reconciles a Machine at
+// most once per second, which would leave time for Pods to reach the untainted Node.
+// Call Find within [Nodes.Do], which classifies its errors.
+func (n *Nodes) Find(machine *clusterv1.Machine) (Match, error) {
+	cluster := clusterOf(machine)
+	if machine.Status.NodeRef.IsDefined() {
+		node, err := n.Get(cluster, machine.Status.NodeRef.Name)
+		if node == nil {
+			return Match{}, err
+		}
+		return Match{Node: node, Link: capi.Certain}, nil
+	}
+
+	candidates, err := n.Clusters.LookupNodes(cluster, append(capi.LikelyNodeNames(machine), machine.Spec.ProviderID))
+	return bestMatch(machine, candidates), cacheError(cluster, err)
+}
+
+// Get is like [Nodes.Find] for a name. It returns nil if there is no such Node.
+func (n *Nodes) Get(cluster client.ObjectKey, name string) (*corev1.Node, error) {
+	node, err := n.Clusters.GetNode(cluster, name)
+	return node.DeepCopy(), cacheError(cluster, err)
+}
+
+func cacheError(cluster client.ObjectKey, err error) error {
 	switch {
 	case err == nil:
-		return node, nil
+		return nil
 	case apierrors.IsForbidden(err):
-		return nil, fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
+		return fmt.Errorf("the credentials in Secret %s are %w: %w", SecretName(cluster), errNodesForbidden, err)
 	case errors.Is(err, connections.ErrStale):
-		return nil, errNotSynced
+		return errNotSynced
 	default:
-		return nil, fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
+		return fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
 	}
 }
 
-// findNode returns the Machine's Node, or nil if there is none yet. If status.nodeRef is not set, it searches by
-// providerID. Cluster API reconciles a Machine at most once per second, so waiting for nodeRef would leave time
-// for Pods to be scheduled on the untainted Node.
-func (n *Nodes) findNode(cluster client.ObjectKey, m *clusterv1.Machine) (*corev1.Node, error) {
-	if m.Status.NodeRef.IsDefined() {
-		node, err := n.Clusters.GetNode(cluster, m.Status.NodeRef.Name)
-		return node.DeepCopy(), err
-	}
-	if m.Spec.ProviderID == "" {
-		return nil, nil
-	}
-
-	candidates, err := n.Clusters.LookupNodes(cluster, []string{m.Spec.ProviderID})
-	if err != nil {
-		return nil, err
+// bestMatch prefers the newest of several equal Nodes.
+func bestMatch(machine *clusterv1.Machine, candidates []corev1.Node) (best Match) {
+	slices.SortFunc(candidates, func(a, b corev1.Node) int { return b.CreationTimestamp.Compare(a.CreationTimestamp.Time) })
+	withSameID := 0
+	for i := range candidates {
+		if link := capi.LinkOf(machine, &candidates[i]); link > best.Link {
+			best = Match{Node: candidates[i].DeepCopy(), Link: link}
+		}
+		if candidates[i].Spec.ProviderID == machine.Spec.ProviderID {
+			withSameID++
+		}
 	}
 
-	matches := slices.DeleteFunc(candidates, func(node corev1.Node) bool { return node.Spec.ProviderID != m.Spec.ProviderID })
-	if len(matches) != 1 || !IsNodeOf(m, &matches[0]) { // Like Cluster API, ignore a providerID that several Nodes share.
-		return nil, nil
+	if withSameID > 1 { // Cluster API links none of them.
+		best.Link = min(best.Link, capi.Likely)
 	}
-	return &matches[0], nil
+	return best
 }
 
-// IsNodeOf reports whether a Node belongs to the Machine, by status.nodeRef or else by providerID. A reused
-// host keeps its providerID. A match by providerID is therefore ignored if the Node is older than the Machine or
-// is annotated with another Machine's name.
-func IsNodeOf(m *clusterv1.Machine, node *corev1.Node) bool {
-	annotatedMachine := node.Annotations[clusterv1.MachineAnnotation]
-	if m.Status.NodeRef.IsDefined() {
-		return node.Name == m.Status.NodeRef.Name
+// FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them is likely the Machine's.
+func (n *Nodes) FindsNoNode(machine *clusterv1.Machine) bool {
+	if n.watchNodes(clusterOf(machine)) != nil {
+		return false
 	}
-	return node.Spec.ProviderID == m.Spec.ProviderID && !node.CreationTimestamp.Before(&m.CreationTimestamp) && (annotatedMachine == "" || annotatedMachine == m.Name)
+	match, err := n.Find(machine)
+	return err == nil && match.Link < capi.Likely
+}
+
+// MayHaveNode reports whether a shutdown has to visit the workload cluster. A Machine that shows no host does not wait
+// for a Cluster that is down.
+func (n *Nodes) MayHaveNode(machine *clusterv1.Machine) bool {
+	if machine.Spec.ProviderID != "" || machine.Status.NodeRef.IsDefined() {
+		return true
+	}
+	if n.FindsNoNode(machine) {
+		return false
+	}
+
+	_, err := n.Find(machine)
+	return err == nil || n.Clusters.AwaitsNodes(clusterOf(machine))
+}
+
+func clusterOf(machine *clusterv1.Machine) client.ObjectKey {
+	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 }

@@ -24,6 +24,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 func TestFindReturnsOnlyTheNodeOfTheMachine(t *testing.T) {
@@ -57,7 +59,8 @@ func TestFindReturnsOnlyTheNodeOfTheMachine(t *testing.T) {
 			machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Name: "worker", CreationTimestamp: metav1.NewTime(machineCreated)}}
 			machine.Spec.ProviderID = "host://1"
 			row.is(machine, a, b)
-			node, err := connect(a, b).Find(machine)
+			match, err := connect(a, b).Find(machine)
+			node := match.AtLeast(capi.Certain)
 			g.Expect(err).NotTo(HaveOccurred())
 			if row.found == "" {
 				g.Expect(node).To(BeNil())

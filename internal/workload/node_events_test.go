@@ -32,6 +32,6 @@ func TestNodeChangedAcceptsClusterAPIsFirstWriteOnlyForAHeldNode(t *testing.T) {
 		before := &corev1.Node{Spec: corev1.NodeSpec{Taints: []corev1.Taint{{Key: key, Effect: corev1.TaintEffectNoSchedule}}}}
 		after := before.DeepCopy()
 		after.Annotations = map[string]string{clusterv1.LabelsFromMachineAnnotation: ""}
-		NewWithT(t).Expect(nodeChanged().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})).To(Equal(want), key)
+		NewWithT(t).Expect(TaintsChanged().Update(event.UpdateEvent{ObjectOld: before, ObjectNew: after})).To(Equal(want), key)
 	}
 }

@@ -79,11 +79,13 @@ func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster hand
 	return err
 }
 
-// Attach is like [Nodes.Build] for a controller that polls, and therefore needs no events from workload clusters.
+// Attach is like [Nodes.Build] for a controller that polls, and therefore needs no events about connections.
 func (n *Nodes) Attach(c controller.Controller, workers int) error {
 	n.controller = c
-	n.Requests = func(client.ObjectKey) handler.MapFunc {
-		return func(context.Context, client.Object) []reconcile.Request { return nil }
+	if n.Requests == nil {
+		n.Requests = func(client.ObjectKey) handler.MapFunc {
+			return func(context.Context, client.Object) []reconcile.Request { return nil }
+		}
 	}
 	return c.Watch(n.Source(workers))
 }
@@ -111,6 +113,13 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	defer n.limiter.release(key)
 
 	return n.run(ctx, cluster, operation)
+}
+
+// DoLive is like [Nodes.Do], and passes a client without a cache to the operation.
+func (n *Nodes) DoLive(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context, client.Client) error) Result {
+	return n.Do(ctx, req, cluster, func(ctx context.Context) error {
+		return n.Clusters.Do(ctx, client.ObjectKeyFromObject(cluster), func(live client.Client) error { return operation(ctx, live) })
+	})
 }
 
 // DoAtOnce is like [Nodes.Do], but ignores the concurrency limit. It is for a rare read that cannot be repeated later.
@@ -161,7 +170,7 @@ func (n *Nodes) watchNodes(cluster client.ObjectKey) error {
 		Name:       n.Clusters.Controller,
 		Controller: n.controller,
 		Handler:    handler.EnqueueRequestsFromMapFunc(n.Requests(cluster)),
-		Predicate:  cmp.Or(n.NodeChanged, nodeChanged()),
+		Predicate:  cmp.Or(n.NodeChanged, TaintsChanged()),
 	})
 }
 
@@ -170,9 +179,9 @@ func Readiness(node *corev1.Node) corev1.ConditionStatus {
 	return ptr.Deref(noderefutil.GetReadyCondition(&node.Status), corev1.NodeCondition{}).Status
 }
 
-// nodeChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
+// TaintsChanged accepts Node updates that change the Node's identity, readiness, cordon, deletion state, taints or taint
 // ownership annotations, or that end its wait for Cluster API. It filters out kubelet heartbeats.
-func nodeChanged() predicate.Predicate {
+func TaintsChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		before := e.ObjectOld.(*corev1.Node)
 		after := e.ObjectNew.(*corev1.Node)

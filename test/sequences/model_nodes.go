@@ -23,9 +23,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/clock"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -44,7 +44,7 @@ const drainTimer = "drains"
 // newDrainer returns the production controller that drains the Nodes of a pool.
 func (m *model) newDrainer(c client.Client) reconcile.Reconciler {
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
-	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected, Recorder: m.events, Clock: clock.RealClock{}}
+	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected}
 	r.Drainer.Nodes = connected
 	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
 	return r
@@ -68,6 +68,7 @@ func (m *model) runDrainer(ctx context.Context) error {
 		if !needsDrainer(o) {
 			continue
 		}
+		m.writeCordon(o)
 		_, err := m.drainer.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)})
 		if errors.Is(err, errInjected) {
 			return m.runDrainer(ctx)
@@ -82,6 +83,29 @@ func (m *model) runDrainer(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// writeCordon simulates the controller that writes Nodes: the cordon follows the drain that is stored on the Machine.
+func (m *model) writeCordon(o *clusterv1.Machine) {
+	progress := shutdown.DrainOf(o)
+	if m.setup.clusterPaused || annotations.HasPaused(o) || progress.Started.IsZero() {
+		return
+	}
+
+	if scaledown.ShutdownOf(o).Stage != scaledown.Draining {
+		if m.nodes[o.Name].cordon != nil {
+			m.nodes[o.Name] = hostNode{}
+		}
+		m.edit(o, func(o *clusterv1.Machine) { shutdown.Drain{}.SetOn(&o.ObjectMeta) })
+		return
+	}
+
+	node, _ := m.Cached(client.ObjectKey{}, o.Name)
+	if o.Spec.ProviderID != "" && !progress.Cordon().IsOn(node) {
+		progress.Cordon().SetOn(node)
+		m.nodes[o.Name] = hostNode{cordon: node.Annotations, isEmpty: m.nodes[o.Name].isEmpty}
+		m.version++
+	}
 }
 
 // hostNode is the part of a Node that a drain changes.
@@ -150,18 +174,6 @@ func (c workloadCluster) List(_ context.Context, list client.ObjectList, options
 			list.Items = []corev1.Pod{{ObjectMeta: metav1.ObjectMeta{Namespace: metav1.NamespaceDefault, Name: name}}}
 		}
 	}
-	return nil
-}
-
-// Patch sets or removes the cordon of a drain.
-func (c workloadCluster) Patch(_ context.Context, o client.Object, _ client.Patch, _ ...client.PatchOption) error {
-	node := c.model.nodes[o.GetName()]
-	node.cordon = o.GetAnnotations()
-	if !o.(*corev1.Node).Spec.Unschedulable {
-		node = hostNode{}
-	}
-	c.model.nodes[o.GetName()] = node
-	c.model.version++
 	return nil
 }
 

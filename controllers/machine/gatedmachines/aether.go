@@ -26,6 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -38,15 +39,12 @@ func (r *Reconciler) judgeAether(ctx context.Context, cluster *clusterv1.Cluster
 
 	var verdict gate.Verdict
 	req := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(machine)}
-	result := r.Nodes.Do(ctx, req, cluster, func(ctx context.Context) error {
-		node, err := r.Nodes.Find(machine)
-		if err != nil {
-			return err
+	result := r.Nodes.DoLive(ctx, req, cluster, func(ctx context.Context, live client.Client) error {
+		match, err := r.Nodes.Find(machine)
+		if err == nil {
+			verdict, err = aetherVerdict(ctx, live, machine, match.AtLeast(capi.Certain))
 		}
-		return r.Nodes.Clusters.Do(ctx, key, func(live client.Client) error {
-			verdict, err = aetherVerdict(ctx, live, machine, node)
-			return err
-		})
+		return err
 	})
 	switch {
 	case result.Outcome == workload.Done:

@@ -170,7 +170,7 @@ func (r *Reconciler) remedy(cluster *clusterv1.Cluster, node *corev1.Node, owner
 	switch {
 	case node.Spec.ProviderID == "":
 		return "the Node has no providerID. Check that the cloud controller manager tolerates the taint"
-	case owner != nil && pause.Freezes(cluster, owner):
+	case owner != nil && pause.Forbids(pause.Upkeep, cluster, owner):
 		return "the Cluster, the ScheduledMachine or the Machine is paused. End the pause, or remove the taint with kubectl taint"
 	case ignoresVariables && !conditions.IsTrue(owner, v1alpha1.NodeHeldCondition):
 		return "the feature gate TopologyTaints is off. Turn it on, or set the variable holdUntilTainted to false and remove the taint from the pool's taints"

@@ -128,7 +128,7 @@ func (r *Reconciler) release(ctx context.Context, machine *clusterv1.Machine) (t
 	}
 
 	isOurs := owner != nil && index.Ours(cluster, r.WatchFilterValue)
-	if !isOurs || annotations.IsPaused(cluster, machine) || pause.Freezes(cluster, owner) {
+	if !isOurs || pause.Forbids(pause.Upkeep, cluster, machine, owner) {
 		return pollInterval, nil
 	}
 

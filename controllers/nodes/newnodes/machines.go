@@ -18,43 +18,28 @@ package newnodes
 
 import (
 	"context"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
-	nodedecide "github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/initial"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // machineOf returns the Machine of a Node, or nil. A Node can register long before it or its Machine has a provider ID, so
-// until then the host's name suffices. A wrong match only delays a Node by [maxReadyHold].
+// a likely link suffices. A wrong match only delays a Node by [maxReadyHold].
 func machineOf(machines []clusterv1.Machine, node *corev1.Node) *clusterv1.Machine {
 	for i := range machines {
-		machine := &machines[i]
-		isComparable := machine.Status.NodeRef.IsDefined() || (machine.Spec.ProviderID != "" && node.Spec.ProviderID != "")
-		if !isComparable {
-			in := nodedecide.Input{Object: machine, Machine: machine}
-			if slices.Contains(in.LikelyNodeNames(), node.Name) {
-				return machine
-			}
-			continue
-		}
-
-		// After a move, a Machine lacks its nodeRef for a moment, and is younger than its Node.
-		wasMoved := !machine.Status.NodeRef.IsDefined() && machine.Spec.ProviderID == node.Spec.ProviderID
-		if wasMoved || workload.IsNodeOf(machine, node) {
-			return machine
+		if capi.LinkOf(&machines[i], node) >= capi.Likely {
+			return &machines[i]
 		}
 	}
 	return nil
@@ -81,17 +66,16 @@ func (r *Reconciler) initialTaintsOf(ctx context.Context, machine *clusterv1.Mac
 
 // isPaused reports whether a pause keeps the declared taints from a Machine's Node.
 func (r *Reconciler) isPaused(ctx context.Context, machine *clusterv1.Machine) (bool, error) {
-	if annotations.HasPaused(machine) || !index.OfScheduledMachine(machine) {
-		return annotations.HasPaused(machine), nil
-	}
-
 	sm := &v1alpha1.ScheduledMachine{}
-	err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm, client.UnsafeDisableDeepCopy)
-	return pause.Freezes(nil, sm), client.IgnoreNotFound(err)
+	var err error
+	if index.OfScheduledMachine(machine) {
+		err = r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm, client.UnsafeDisableDeepCopy)
+	}
+	return pause.Forbids(pause.Upkeep, nil, machine, sm), client.IgnoreNotFound(err)
 }
 
 // haveDeclaredTaints reports whether the Node of any of the Machines gets declared taints, or can be held for taints that are
-// no longer declared. The controllers that apply them connect to the Cluster too.
+// no longer declared. The controller that applies them connects to the Cluster too.
 func (r *Reconciler) haveDeclaredTaints(ctx context.Context, machines []clusterv1.Machine) (bool, error) {
 	isManaged := func(m *clusterv1.Machine) bool {
 		return index.OfScheduledMachine(m) || conditions.Has(m, v1alpha1.NodeTaintedCondition)

@@ -53,8 +53,8 @@ const (
 // agentStartTime is how long a new Node may be without a Ready agent before the manager emits a Warning.
 const agentStartTime = 5 * time.Minute
 
-// agentMetadataChanged accepts Node updates that change the reclaim request or the agent's label.
-func agentMetadataChanged() predicate.Predicate {
+// AgentMetadataChanged accepts Node updates that change the reclaim request or the agent's label.
+func AgentMetadataChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		return e.ObjectOld.GetAnnotations()[requestedAnnotation] != e.ObjectNew.GetAnnotations()[requestedAnnotation] ||
 			e.ObjectOld.GetLabels()[agentLabel] != e.ObjectNew.GetLabels()[agentLabel]
@@ -65,7 +65,7 @@ func configMapOf(node *corev1.Node) *corev1.ConfigMap {
 	return &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: agentNamespace, Name: configMapPrefix + node.Name}}
 }
 
-// arm writes the agent's ConfigMap, adds the label that its DaemonSet selects, and sets ReclaimArmed.
+// arm writes the agent's ConfigMap, and sets ReclaimArmed.
 func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMachine, node *corev1.Node) error {
 	err := writeConfig(ctx, workload, node, sm.Spec.KillIfCommands)
 	switch {
@@ -77,10 +77,6 @@ func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMach
 		return fmt.Errorf("writing ConfigMap %s in the workload cluster: %w", client.ObjectKeyFromObject(configMapOf(node)), err)
 	}
 
-	if err := setAgentLabel(ctx, workload, node, true); err != nil {
-		return err
-	}
-
 	pods := &corev1.PodList{}
 	if err := workload.List(ctx, pods, client.InNamespace(agentNamespace), client.MatchingLabels{"app": agentName}, client.MatchingFields{"spec.nodeName": node.Name}); err != nil {
 		return fmt.Errorf("listing the reclaim agent Pods of Node %s: %w", node.Name, err)
@@ -90,10 +86,10 @@ func arm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMach
 	return nil
 }
 
-// disarm removes the label, the ConfigMap and the condition that arm wrote.
+// disarm removes the ConfigMap and the condition that arm wrote, once the Node has lost its label.
 func disarm(ctx context.Context, workload client.Client, sm *v1alpha1.ScheduledMachine, node *corev1.Node) error {
-	if err := setAgentLabel(ctx, workload, node, false); err != nil {
-		return err
+	if node.Labels[agentLabel] == agentEnabled {
+		return nil
 	}
 	// Without the permission, the ConfigMap stays until its Node is deleted. No agent reads it.
 	if err := workload.Delete(ctx, configMapOf(node)); client.IgnoreNotFound(err) != nil && !apierrors.IsForbidden(err) {
@@ -117,21 +113,17 @@ func writeConfig(ctx context.Context, workload client.Client, node *corev1.Node,
 	return err
 }
 
-func setAgentLabel(ctx context.Context, workload client.Client, node *corev1.Node, enabled bool) error {
-	labeled := node.Labels[agentLabel] == agentEnabled
-	if labeled == enabled {
+// NodeLabels returns the label that the agent's DaemonSet selects. An empty value removes it. The label waits for the condition
+// ReclaimArmed, which follows the ConfigMap and outlasts killIfCommands.
+func NodeLabels(sm *v1alpha1.ScheduledMachine) map[string]string {
+	switch {
+	case !conditions.Has(sm, v1alpha1.ReclaimArmedCondition):
 		return nil
+	case len(sm.Spec.KillIfCommands) == 0:
+		return map[string]string{agentLabel: ""}
+	default:
+		return map[string]string{agentLabel: agentEnabled}
 	}
-
-	updated := node.DeepCopy()
-	delete(updated.Labels, agentLabel)
-	if enabled {
-		metav1.SetMetaDataLabel(&updated.ObjectMeta, agentLabel, agentEnabled)
-	}
-	if err := workload.Patch(ctx, updated, patchWithUID(node), fieldOwner); err != nil {
-		return fmt.Errorf("updating the label %s of Node %s: %w", agentLabel, node.Name, err)
-	}
-	return nil
 }
 
 // agentCondition returns ReclaimArmed for a Node that has its label and ConfigMap, given the agent Pods on it.

@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Package reclaim implements spec.killIfCommands. It configures the node agent of FINOS 5-Spot, and turns the
-// agent's requests into ScheduleOverrides. The scheduledmachine controller then deletes the Machine.
+// agent's requests into ScheduleOverrides. The scheduledmachine controller then deletes the Machine. The package only
+// declares the Node's label and cordon, which controllers/nodes writes.
 package reclaim
 
 import (
@@ -29,7 +30,6 @@ import (
 	"k8s.io/klog/v2"
 	"k8s.io/utils/clock"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
@@ -44,6 +44,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -79,36 +80,31 @@ type Reconciler struct {
 func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, options controller.Options) error {
 	isAffected := func(machine *clusterv1.Machine) bool { return r.ownerNeedsReconcile(ctx, machine) }
 	r.Nodes.Requests = index.MachinesOf(r.Client, isAffected)
-	r.Nodes.NodeChanged = agentMetadataChanged()
+	r.Nodes.NodeChanged = AgentMetadataChanged()
 	ofAffectedOwner := predicate.NewPredicateFuncs(func(o client.Object) bool { return isAffected(o.(*clusterv1.Machine)) })
 	return r.Nodes.Build(ctrl.NewControllerManagedBy(mgr).
 		Named(controllerName).
 		WithOptions(options).
 		// Status updates also trigger a reconcile. They follow the adoption of a Machine and the end of a pause.
-		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(needsReconcile))).
+		For(&v1alpha1.ScheduledMachine{}, builder.WithPredicates(predicate.NewPredicateFuncs(usesReclaim))).
 		Owns(&clusterv1.Machine{}, builder.WithPredicates(index.MachineChanged(), ofAffectedOwner)).
 		Watches(&v1alpha1.ScheduleOverride{}, handler.EnqueueRequestsFromMapFunc(overrides.MapToTarget(v1alpha1.ScheduledMachineOverrideSuffix))),
 		r, index.ScheduledMachinesOf(r.Client), options.MaxConcurrentReconciles)
 }
 
-// needsReconcile reports whether a ScheduledMachine uses reclaim, or has a cordon that a reclaim may have left.
-func needsReconcile(o client.Object) bool {
-	sm := o.(*v1alpha1.ScheduledMachine)
-	return usesReclaim(sm) || conditions.IsTrue(sm, v1alpha1.NodeCordonedCondition)
-}
-
-// ownerNeedsReconcile applies needsReconcile to the ScheduledMachine of a Machine. It is true if that cannot be read.
+// ownerNeedsReconcile applies usesReclaim to the ScheduledMachine of a Machine. It is true if that cannot be read.
 func (r *Reconciler) ownerNeedsReconcile(ctx context.Context, machine *clusterv1.Machine) bool {
 	if !index.OfScheduledMachine(machine) {
 		return false
 	}
 	sm := &v1alpha1.ScheduledMachine{}
 	err := r.Client.Get(ctx, client.ObjectKeyFromObject(machine), sm, client.UnsafeDisableDeepCopy)
-	return client.IgnoreNotFound(err) != nil || needsReconcile(sm)
+	return client.IgnoreNotFound(err) != nil || usesReclaim(sm)
 }
 
 // usesReclaim reports whether a ScheduledMachine sets killIfCommands, or has an agent that must be disarmed.
-func usesReclaim(sm *v1alpha1.ScheduledMachine) bool {
+func usesReclaim(o client.Object) bool {
+	sm := o.(*v1alpha1.ScheduledMachine)
 	return len(sm.Spec.KillIfCommands) > 0 || conditions.Has(sm, v1alpha1.ReclaimArmedCondition)
 }
 
@@ -128,13 +124,13 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	sm := &v1alpha1.ScheduledMachine{}
 	err := r.Client.Get(ctx, req.NamespacedName, sm)
 	isOurs := err == nil && index.Ours(sm, r.WatchFilterValue)
-	if !isOurs || !needsReconcile(sm) {
+	if !isOurs || !usesReclaim(sm) {
 		return ctrl.Result{}, client.IgnoreNotFound(err)
 	}
 
 	objects, err := inputs.Read(ctx, r.Client, sm)
 	hasCluster := err == nil && objects.Cluster != nil
-	if !hasCluster || annotations.IsPaused(objects.Cluster, sm) {
+	if !hasCluster || pause.Forbids(pause.Lifecycle, objects.Cluster, sm) {
 		return ctrl.Result{}, err
 	}
 
@@ -143,9 +139,6 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	objects.Machine = &clusterv1.Machine{}
 	if err := r.Client.Get(ctx, req.NamespacedName, objects.Machine); client.IgnoreNotFound(err) != nil {
 		return ctrl.Result{}, fmt.Errorf("reading Machine %s: %w", sm.Name, err)
-	}
-	if !usesReclaim(sm) {
-		return r.removeLeftCordon(ctx, req, objects).Requeue()
 	}
 
 	before := sm.DeepCopy()
@@ -168,43 +161,32 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, objects inputs.Objects) workload.Result {
 	sm, machine := objects.ScheduledMachine, objects.Machine
 	enabled := len(sm.Spec.KillIfCommands) > 0
-	cordon := func(ctx context.Context, live client.Client, node *corev1.Node) error {
-		return setCordon(ctx, live, node, true)
-	}
 
 	isOwnMachine := metav1.IsControlledBy(machine, sm) && machine.Spec.ClusterName == sm.Spec.ClusterName
 	switch {
-	case !isOwnMachine || !machine.Status.NodeRef.IsDefined():
+	case !isOwnMachine || !machine.Status.NodeRef.IsDefined(),
+		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
+		skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
 		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
 		return workload.Result{}
-	case skipsDrain(machine) && !machine.DeletionTimestamp.IsZero():
-		// The request stays on the Node until the Node is deleted. Acting on it again would undo an early resume.
-		conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
-		return r.onNode(ctx, req, objects, cordon)
 	case enabled && schedule.Reclaimed(objects.Override, r.Clock.Now()):
-		err := r.skipDrain(ctx, machine)
-		result := r.onNode(ctx, req, objects, cordon)
-		result.Err = errors.Join(err, result.Err)
-		return result
+		return workload.Result{Err: r.skipDrain(ctx, machine)}
 	}
 
 	var requester *corev1.Node
-	result := r.onNode(ctx, req, objects, func(ctx context.Context, live client.Client, node *corev1.Node) error {
-		if enabled && node.Annotations[requestedAnnotation] == "true" {
-			requester = node
-			return nil
-		}
-		running := machine.DeletionTimestamp.IsZero()
-		if running {
-			if err := setCordon(ctx, live, node, false); err != nil {
-				return err
-			}
-		}
+	result := r.Nodes.DoLive(ctx, req, objects.Cluster, func(ctx context.Context, live client.Client) error {
+		match, err := r.Nodes.Find(machine)
 		switch {
+		case err != nil:
+			return err
+		case match.Node == nil:
+			conditions.Delete(sm, v1alpha1.ReclaimArmedCondition)
+		case enabled && IsRequested(match.Node):
+			requester = match.Node
 		case !enabled:
-			return disarm(ctx, live, sm, node)
-		case running: // It is normal for the agent to stop while its host is deleted.
-			return arm(ctx, live, sm, node)
+			return disarm(ctx, live, sm, match.Node)
+		case machine.DeletionTimestamp.IsZero(): // It is normal for the agent to stop while its host is deleted.
+			return arm(ctx, live, sm, match.Node)
 		}
 		return nil
 	})
@@ -212,31 +194,6 @@ func (r *Reconciler) reconcileMachine(ctx context.Context, req ctrl.Request, obj
 		result.Err = r.reclaim(ctx, sm, machine, requester)
 	}
 	return result
-}
-
-// removeLeftCordon uncordons the Node of a running Machine, if a reclaim cordoned it before killIfCommands was removed.
-func (r *Reconciler) removeLeftCordon(ctx context.Context, req ctrl.Request, objects inputs.Objects) workload.Result {
-	if !metav1.IsControlledBy(objects.Machine, objects.ScheduledMachine) || !objects.Machine.DeletionTimestamp.IsZero() {
-		return workload.Result{}
-	}
-	return r.onNode(ctx, req, objects, func(ctx context.Context, live client.Client, node *corev1.Node) error {
-		return setCordon(ctx, live, node, false)
-	})
-}
-
-// onNode calls operation with the Machine's Node. If there is no Node, it removes the ReclaimArmed condition instead.
-func (r *Reconciler) onNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, operation func(context.Context, client.Client, *corev1.Node) error) workload.Result {
-	return r.Nodes.Do(ctx, req, objects.Cluster, func(ctx context.Context) error {
-		node, err := r.Nodes.Find(objects.Machine)
-		if err != nil {
-			return err
-		}
-		if node == nil {
-			conditions.Delete(objects.ScheduledMachine, v1alpha1.ReclaimArmedCondition)
-			return nil
-		}
-		return r.Nodes.Clusters.Do(ctx, client.ObjectKeyFromObject(objects.Cluster), func(live client.Client) error { return operation(ctx, live, node) })
-	})
 }
 
 func armedCondition(conditionStatus metav1.ConditionStatus, reason, message string) metav1.Condition {

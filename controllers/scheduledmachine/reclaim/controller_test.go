@@ -115,30 +115,27 @@ func TestReconcileRecordsTheReclaimedHost(t *testing.T) {
 	g.Expect(d.settle()).To(HaveField("Annotations", HaveKeyWithValue(v1alpha1.ReclaimedHostAnnotation, "192.0.2.11:22")), "the spec is the fallback")
 }
 
-func TestReconcileUncordonsAfterAResumeOnlyIfTheRequestWasRemoved(t *testing.T) {
+func TestReconcileReclaimsAgainAfterAResumeUnlessTheRequestWasRemoved(t *testing.T) {
 	g, d := NewWithT(t), newDesk(t)
 	g.Expect(d.Client.Delete(t.Context(), d.settle())).To(Succeed())
 	override := d.settle()
 	g.Expect(override).To(HaveField("Spec.State", v1alpha1.OverrideReclaimed))
-	g.Expect(d.node.Spec.Unschedulable).To(BeTrue())
 
 	delete(d.node.Annotations, requestedAnnotation)
 	g.Expect(d.remote.Update(t.Context(), d.node)).To(Succeed())
 	g.Expect(d.Client.Delete(t.Context(), override)).To(Succeed())
 	g.Expect(d.settle()).To(BeNil())
-	g.Expect(d.node.Spec.Unschedulable).To(BeFalse())
 }
 
-func TestOwnerNeedsReconcileOnlyWithReclaimOrACordon(t *testing.T) {
+func TestOwnerNeedsReconcileOnlyWithReclaim(t *testing.T) {
 	for name, row := range map[string]struct {
 		commands  []string
 		condition string
 		want      bool
 	}{
-		"killIfCommands":  {commands: []string{"java"}, want: true},
-		"an armed agent":  {condition: v1alpha1.ReclaimArmedCondition, want: true},
-		"a cordoned Node": {condition: v1alpha1.NodeCordonedCondition, want: true},
-		"none of these":   {condition: v1alpha1.ReadyCondition},
+		"killIfCommands": {commands: []string{"java"}, want: true},
+		"an armed agent": {condition: v1alpha1.ReclaimArmedCondition, want: true},
+		"none of these":  {condition: v1alpha1.ReadyCondition},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -34,6 +34,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -46,6 +47,17 @@ const (
 	// hostReadTimeout limits how long a provider's conversion webhook can delay a reclaim.
 	hostReadTimeout = 2 * time.Second
 )
+
+// IsRequested reports whether the agent of a Node asks for a reclaim. node may be nil.
+func IsRequested(node *corev1.Node) bool {
+	return node != nil && node.Annotations[requestedAnnotation] == "true"
+}
+
+// IsUnderWay reports whether a reclaim is removing the Machine, which must exist. Its Node must then be cordoned.
+func IsUnderWay(objects inputs.Objects, now time.Time) bool {
+	isEnabled := len(objects.ScheduledMachine.Spec.KillIfCommands) > 0
+	return isEnabled && schedule.Reclaimed(objects.Override, now) || skipsDrain(objects.Machine)
+}
 
 // reclaim acts on the request of a Node's agent. It writes the override first, so that a crash cannot lead to a
 // new Machine on the reclaimed host.
@@ -109,19 +121,12 @@ func (r *Reconciler) skipDrain(ctx context.Context, machine *clusterv1.Machine) 
 	if skipsDrain(machine) {
 		return nil
 	}
-	patch := patchWithUID(machine)
+	before := machine.DeepCopy()
+	before.UID = "" // The patch then contains the UID, so it fails on another Machine that has taken the name.
 	shutdown.SkipDrain(&machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
 	shutdown.SkipVolumeWait(&machine.ObjectMeta, v1alpha1.EmergencyReclaimEvent)
-	if err := r.Client.Patch(ctx, machine, patch, fieldOwner); client.IgnoreNotFound(err) != nil {
+	if err := r.Client.Patch(ctx, machine, client.MergeFrom(before), fieldOwner); client.IgnoreNotFound(err) != nil {
 		return fmt.Errorf("excluding Machine %s from the drain: %w", machine.Name, err)
 	}
 	return nil
-}
-
-// patchWithUID returns a merge patch from the object's current state. The patch contains the UID, so it fails on
-// another object that has taken the same name.
-func patchWithUID(o client.Object) client.Patch {
-	before := o.DeepCopyObject().(client.Object)
-	before.SetUID("")
-	return client.MergeFrom(before)
 }

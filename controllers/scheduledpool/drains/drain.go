@@ -24,7 +24,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -36,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -67,7 +67,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	}
 
 	report := drain.Report{IsOver: true, Progress: progress}
-	if r.Drainer.MayHaveNode(machine) {
+	if r.Nodes.MayHaveNode(machine) {
 		timeouts := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine)
 		report = r.Drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
 	}
@@ -96,7 +96,7 @@ func (r *Reconciler) pauseOfPool(ctx context.Context, machine *clusterv1.Machine
 	}
 
 	for _, o := range owners {
-		isPaused = isPaused || annotations.HasPaused(o) || conditions.IsTrue(o, clusterv1.PausedCondition)
+		isPaused = isPaused || pause.Forbids(pause.Lifecycle, nil, o) || conditions.IsTrue(o, clusterv1.PausedCondition)
 		if o.GetCreationTimestamp().Time.Before(drainStart) {
 			resumedAt = instants.Latest(resumedAt, shutdown.ResumedAt(o, time.Time{}))
 		}
@@ -137,21 +137,4 @@ func isDrainedByClusterAPI(machine *clusterv1.Machine) bool {
 		return false
 	}
 	return !shutdown.DrainOf(machine).Started.IsZero() || scaledown.ShutdownOf(machine).DrainLimit != nil
-}
-
-// uncordon removes the cordon of a cancelled drain, and then its progress from desired.
-func (r *Reconciler) uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) workload.Result {
-	report := drain.Report{IsOver: true}
-	if r.Drainer.MayHaveNode(machine) {
-		report = r.Drainer.Uncordon(ctx, cluster, machine)
-	}
-	if report.IsOver {
-		shutdown.Drain{}.SetOn(desired)
-	}
-	if !report.Postponed {
-		state := scaledown.ShutdownOf(machine)
-		state.Problem = report.Obstacle
-		state.SetOn(desired)
-	}
-	return workload.Result{Outcome: workload.Done, RetryAfter: report.RetryAfter}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package drains
 
 import (
+	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -24,45 +25,49 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
-func TestPerformStepDrainsANodeAndRemovesTheCordonIfTheMachineStays(t *testing.T) {
-	g := NewWithT(t)
-	cluster := &clusterv1.Cluster{}
-	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
-	machine := &clusterv1.Machine{}
-	machine.Status.NodeRef.Name = "worker"
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "worker", UID: "1"}}
-	r := reconcilerWith(node, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: "build"}, Spec: corev1.PodSpec{NodeName: node.Name}})
-	isCordonedAfterStep := func() bool {
-		desired := machine.ObjectMeta.DeepCopy()
-		r.performStep(t.Context(), cluster, machine, desired)
-		machine.ObjectMeta = *desired
-		g.Expect(r.Client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
-		return node.Spec.Unschedulable
-	}
+// reconcilerWith returns a Reconciler that uses one fake client for the management and the workload cluster.
+func reconcilerWith(objects ...client.Object) *Reconciler {
+	scheme := runtime.NewScheme()
+	utilruntime.Must(errors.Join(clientgoscheme.AddToScheme(scheme), clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
+	c := fake.NewClientBuilder().WithScheme(scheme).
+		WithObjects(objects...).WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
+		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).
+		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
+	r := &Reconciler{Client: c, APIReader: c, Nodes: &workload.Nodes{}}
+	r.Drainer.Nodes = r.Nodes
+	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: c, APIReader: c}
+	return r
+}
 
-	scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&machine.ObjectMeta)
-	g.Expect(isCordonedAfterStep()).To(BeFalse(), "the start is stored first")
-	g.Expect(isCordonedAfterStep()).To(BeTrue())
-	g.Expect(scaledown.ShutdownOf(machine).Attempt).To(And(HaveField("IsOver", false), HaveField("Message", ContainSubstring("jobs/build"))))
-	g.Expect(isCordonedAfterStep()).To(BeTrue())
-	g.Expect(scaledown.ShutdownOf(machine).Attempt).To(Equal(scaledown.Attempt{IsOver: true}))
+func TestReconcileEndsADrainWhenThePodIsGone(t *testing.T) {
+	p := newDrainingPool(t, func(*drainingPool) {})
+	p.reconcile()
+	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(And(HaveField("IsOver", false), HaveField("Message", ContainSubstring("jobs/build"))))
 
-	scaledown.Shutdown{Stage: scaledown.Reopening}.SetOn(&machine.ObjectMeta)
-	g.Expect(isCordonedAfterStep()).To(BeFalse())
-	g.Expect(isCordonedAfterStep()).To(BeFalse())
-	g.Expect(machine.Annotations).To(BeEmpty())
+	p.pod.Status.Phase = corev1.PodSucceeded
+	p.g.Expect(p.Client.Status().Update(t.Context(), p.pod)).To(Succeed())
+	p.reconcile()
+	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(Equal(scaledown.Attempt{IsOver: true}))
 }
 
 // drainingPool is a pool whose only Machine is in the stage Draining. Its Node runs one Pod.
@@ -90,7 +95,7 @@ func newDrainingPool(t *testing.T, change func(*drainingPool)) *drainingPool {
 
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "office"}}
 	cluster.Status.Initialization.InfrastructureProvisioned = new(true)
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}, Spec: corev1.NodeSpec{Unschedulable: true}}
 	node.Status.Conditions = []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}}
 	p.Reconciler = reconcilerWith(cluster, node, p.md, p.sp, p.machine, p.pod)
 	workloadtest.Connect(p.Nodes, client.ObjectKeyFromObject(cluster), p.Client)

@@ -135,7 +135,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	}
 
 	cluster, err := util.GetClusterByName(ctx, r.Client, p.GetNamespace(), p.ClusterName())
-	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() || pause.Freezes(cluster, p) {
+	if err != nil || !index.Ours(cluster, r.WatchFilterValue) || !cluster.DeletionTimestamp.IsZero() || pause.Forbids(pause.Upkeep, cluster, p) {
 		return next, client.IgnoreNotFound(err)
 	}
 

@@ -177,7 +177,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	leftTopology := p.TopologyName() != "" && ownership.TopologyOf(cluster, p) == nil
 	isDeleting := !cluster.DeletionTimestamp.IsZero() || !p.GetDeletionTimestamp().IsZero()
 	isGoing := leftTopology || isDeleting
-	if isGoing || pause.Freezes(cluster, p) { // `kubectl 5spot pause` does not freeze the pool, so that its shutdown can be cancelled.
+	if isGoing || pause.Forbids(pause.Upkeep, cluster, p) { // `kubectl 5spot pause` does not freeze the pool, so that its shutdown can be cancelled.
 		return nil, nil
 	}
 

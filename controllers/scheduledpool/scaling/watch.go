@@ -165,7 +165,7 @@ func controlPlaneChanged() predicate.Predicate {
 // schedule depends on the status.
 func scheduledPoolChanged() predicate.Predicate {
 	return updated(func(before, after *v1alpha1.ScheduledPool) bool {
-		pauseChanged := annotations.HasPaused(before) != annotations.HasPaused(after) || pause.Freezes(nil, before) != pause.Freezes(nil, after)
+		pauseChanged := annotations.HasPaused(before) != annotations.HasPaused(after) || pause.Forbids(pause.Upkeep, nil, before) != pause.Forbids(pause.Upkeep, nil, after)
 		return before.Generation != after.Generation || pauseChanged || !equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
 }

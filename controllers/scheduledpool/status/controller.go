@@ -41,6 +41,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/leftnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
@@ -86,7 +87,7 @@ type Reconciler struct {
 	// AwaitsNodes is set in the same way. It reports whether the unread Nodes of a Cluster are about to arrive.
 	AwaitsNodes func(client.ObjectKey) bool
 	// Closer keeps new Pods off the Nodes without a Machine.
-	Closer leftbehind.Closer
+	Closer leftnodes.Closer
 	// Recorder emits Events on ScheduledPools.
 	Recorder record.EventRecorder
 	// Clock provides the time at which schedules are evaluated.

@@ -47,3 +47,46 @@ func LikelyNodeNames(machine *clusterv1.Machine) []string {
 func BecameReadyAfter(node *corev1.Node, machine *clusterv1.Machine) bool {
 	return noderefutil.IsNodeReady(node) && machine.CreationTimestamp.Before(&noderefutil.GetReadyCondition(&node.Status).LastTransitionTime)
 }
+
+// Link is how surely a Node belongs to a Machine. The values are in ascending order.
+type Link int
+
+const (
+	// Unrelated means that the Node is not the Machine's.
+	Unrelated Link = iota
+	// SameName means that only the name matches, and nothing shows that the Node has run for this Machine.
+	SameName
+	// Likely means that the Machine's host probably runs the Node. That suffices to hold, cordon and drain it.
+	Likely
+	// Certain means that Cluster API has linked both, or is about to. Only such a Node gets taints.
+	Certain
+)
+
+// LinkOf judges whether a Node belongs to a Machine.
+//
+// A Machine lacks its nodeRef after a move or a restore, and Cluster API sets it late in a Cluster without a control plane.
+// It never sets it for a Node without a provider ID. A Node can be older than its Machine, because a move recreates the
+// Machine, and a reused host finds its Node of the last window.
+func LinkOf(machine *clusterv1.Machine, node *corev1.Node) Link {
+	annotated := node.Annotations[clusterv1.MachineAnnotation]
+	hasHost := machine.Spec.ProviderID != ""
+	comparesIDs := hasHost && node.Spec.ProviderID != ""
+	isOlder := node.CreationTimestamp.Before(&machine.CreationTimestamp)
+
+	switch {
+	case machine.Status.NodeRef.IsDefined() && machine.Status.NodeRef.Name == node.Name:
+		return Certain
+	case machine.Status.NodeRef.IsDefined(), annotated != "" && annotated != machine.Name:
+		return Unrelated
+	case comparesIDs && node.Spec.ProviderID != machine.Spec.ProviderID:
+		return Unrelated
+	case comparesIDs && !isOlder:
+		return Certain
+	case !comparesIDs && !slices.Contains(LikelyNodeNames(machine), node.Name):
+		return Unrelated
+	case hasHost || !isOlder || BecameReadyAfter(node, machine):
+		return Likely
+	default:
+		return SameName
+	}
+}

@@ -19,6 +19,8 @@ limitations under the License.
 //
 // A deletion hook would be no alternative: it also follows the deletion, and blocks it if no manager runs.
 //
+// The package writes no Node. It evicts nothing until controllers/nodes has cordoned the Node.
+//
 // The package evicts Pods with Cluster API's own drain package, so the same labels and MachineDrainRules apply. No call
 // waits for a Pod: each makes one attempt, and reports what remains.
 package drain
@@ -26,7 +28,7 @@ package drain
 import (
 	"context"
 	"errors"
-	"regexp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -39,7 +41,9 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -59,7 +63,7 @@ type Drainer struct {
 	// ClusterAPI also lists the MachineDrainRules.
 	ClusterAPI
 
-	reads  sharedReads
+	reads  SharedReads
 	rounds memo.Expiring[drainKey, *round]
 }
 
@@ -97,6 +101,9 @@ type findings struct {
 	nodeCreated time.Time
 }
 
+// obstacle is an error that explains itself, and does not show that the cluster is unreachable.
+type obstacle struct{ error }
+
 // visit holds the objects of one attempt.
 type visit struct {
 	cluster *clusterv1.Cluster
@@ -122,8 +129,7 @@ func SkipsOf(machine *clusterv1.Machine, ignored ...string) Skips {
 	return Skips{Pods: isExcludedBy(clusterv1.ExcludeNodeDrainingAnnotation), Volumes: isExcludedBy(clusterv1.ExcludeWaitForNodeVolumeDetachAnnotation)}
 }
 
-// Request describes one attempt. The start of the drain must be stored on the Machine, so that a Machine without it has
-// no cordon to remove.
+// Request describes one attempt. The start of the drain must be stored on the Machine, because that requests the cordon.
 type Request struct {
 	Cluster  *clusterv1.Cluster
 	Machine  *clusterv1.Machine
@@ -131,12 +137,14 @@ type Request struct {
 	Timeouts shutdown.Timeouts
 	// Now is the real time.
 	Now time.Time
+	// Confirm reports before the first eviction whether the drain is still due. It is nil if that was confirmed before its start.
+	Confirm func(context.Context) (bool, error)
 }
 
-// Drain cordons the Machine's Node, evicts the Pods that are next in the drain order, and checks the volumes. Only an
+// Drain evicts the Pods that are next in the drain order from a cordoned Node, and checks the volumes. Only an
 // attempt ends a drain, so Pods are evicted even if the manager was down until the timeout.
 func (d *Drainer) Drain(ctx context.Context, r Request) Report {
-	removal := Removal{Cluster: r.Cluster, Machines: []clusterv1.Machine{*r.Machine}, HasPreDrainHook: hasPreDrainHook(r.Machine)}
+	removal := removalOf(r.Cluster, r.Machine)
 	leftToClusterAPI := Report{IsOver: true, IsLeftToClusterAPI: true, Progress: shutdown.DrainOf(r.Machine)}
 	switch d.WhoDrains(ctx, removal) {
 	case ByClusterAPI:
@@ -146,13 +154,17 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 		return r.judge(findings{Report: Report{Obstacle: obstacle, RetryAfter: PollInterval}})
 	}
 
+	memory := d.roundOf(r.Machine)
+	if d.awaitsCordon(r, memory) {
+		return r.judge(findings{Report: Report{Postponed: true, RetryAfter: time.Second}})
+	}
+
 	found, result := d.examine(ctx, r)
 	report := r.judge(found)
 	if report.Postponed {
 		return report
 	}
 
-	memory := d.roundOf(r.Machine)
 	if result.Outcome == workload.Done && !report.IsOver {
 		report.RetryAfter = memory.nextDelay(len(found.running.Names), r.Now)
 	}
@@ -171,7 +183,7 @@ func (d *Drainer) examine(ctx context.Context, r Request) (findings, workload.Re
 	result := d.attempt(ctx, d.Nodes.Do, r.Cluster, r.Machine, func(attemptCtx context.Context, v visit) error {
 		found.nodeCreated = v.node.CreationTimestamp.Time
 		if !r.Skips.Pods {
-			if err := d.evictPods(attemptCtx, v, &found); err != nil {
+			if err := d.evictPods(attemptCtx, r, v, &found); err != nil {
 				return err
 			}
 		}
@@ -198,15 +210,21 @@ func (v visit) checkVolumes(ctx context.Context, found *findings) error {
 	return err
 }
 
-func (d *Drainer) evictPods(ctx context.Context, v visit, found *findings) error {
+func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *findings) error {
 	progress := shutdown.DrainOf(v.machine)
-	if err := progress.Cordon(ctx, v.remote, v.node); err != nil {
-		return err
+	if !progress.Cordon().IsOn(v.node) {
+		return obstacle{fmt.Errorf("no Pod is evicted until the manager has cordoned Node %s", v.node.Name)}
 	}
 
 	pods, onlyReturned, err := v.listWork(ctx)
 	if err != nil {
 		return err
+	}
+
+	if len(pods.Pods()) > 0 {
+		if err := d.roundOf(v.machine).confirm(ctx, r); err != nil {
+			return err
+		}
 	}
 
 	found.running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
@@ -217,21 +235,14 @@ func (d *Drainer) evictPods(ctx context.Context, v visit, found *findings) error
 
 	found.podsAreGone = result.DrainCompleted()
 	found.isEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
-	for failure := range result.PodsFailedEviction {
-		if refusal.MatchString(failure) {
-			found.IsRefused = true
-		} else {
-			found.isEvicting = true
-		}
+	for _, failure := range d.roundOf(v.machine).failures {
+		found.IsRefused = found.IsRefused || isRefusal(failure)
+		found.isEvicting = found.isEvicting || !isRefusal(failure)
 	}
 
 	found.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
 	return nil
 }
-
-// refusal matches the error of an eviction that a disruption budget, several budgets, a webhook or an admission policy
-// has refused. Cluster API returns only the text of the API server's error.
-var refusal = regexp.MustCompile(`violate the pod's disruption budget|more than one PodDisruptionBudget|denied (the )?request`)
 
 // isInGracePeriod reports whether an evicted Pod still has time to stop. Its deletionTimestamp is the end of that time,
 // and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
@@ -239,23 +250,12 @@ func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
 }
 
-// Uncordon removes the cordon that Drain has set. It leaves any other cordon in place. IsOver reports the success.
-func (d *Drainer) Uncordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Report {
-	result := d.attempt(ctx, d.Nodes.Do, cluster, machine, func(ctx context.Context, v visit) error {
-		if !shutdown.HasDrainCordon(v.node) {
-			return nil
-		}
-		return shutdown.Uncordon(ctx, v.remote, v.node)
-	})
-	return Report{}.after(result)
-}
-
 // runner is [workload.Nodes.Do] or [workload.Nodes.DoAtOnce].
 type runner func(context.Context, ctrl.Request, *clusterv1.Cluster, func(context.Context) error) workload.Result
 
 // attempt calls step with the Machine's Node, if there is one.
 func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cluster, machine *clusterv1.Machine, step func(context.Context, visit) error) workload.Result {
-	ctx = ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(4)) // Cluster API's package logs each attempt. The manager's default level is 2.
+	ctx = quiet(ctx)
 	rules, err := d.reads.drainRules(ctx, d.APIReader, machine.Namespace)
 	if err != nil {
 		return workload.Result{Outcome: workload.Waiting, Err: err}
@@ -280,14 +280,34 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 	})
 }
 
+// quiet hides what Cluster API's package logs in each attempt. The manager's default level is 2.
+func quiet(ctx context.Context) context.Context {
+	return ctrl.LoggerInto(ctx, ctrl.LoggerFrom(ctx).V(4))
+}
+
+// readNode reads the Machine's Node from the API server, because the cache omits its volumes. It returns nil if there is none.
+func (d *Drainer) readNode(ctx context.Context, live client.Client, machine *clusterv1.Machine) (*corev1.Node, error) {
+	name := machine.Status.NodeRef.Name
+	if name == "" {
+		match, err := d.Nodes.Find(machine)
+		if match.Link < capi.Likely {
+			return nil, err
+		}
+		name = match.Node.Name
+	}
+	return object.Find[corev1.Node](ctx, live, client.ObjectKey{Name: name})
+}
+
 // after completes a report with the result of its attempt.
 func (r Report) after(result workload.Result) Report {
-	var unlisted unlistedPods
+	var known obstacle
 	switch {
 	case result.Outcome == workload.Done && r.Obstacle == "":
 		return Report{IsOver: true}
-	case errors.As(result.Err, &unlisted):
-		r.addObstacle(unlisted.Error())
+	case errors.Is(result.Err, errNoLongerDue):
+		return Report{Postponed: true, RetryAfter: time.Second}
+	case errors.As(result.Err, &known):
+		r.addObstacle(known.Error())
 	case result.Outcome != workload.Waiting:
 		r.addObstacle(result.Message)
 	case result.Err != nil:

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"net/http"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -74,6 +75,7 @@ func newFixture() *fixture {
 		evicted: map[string]*int64{},
 	}
 	shutdown.Drain{Started: time.Now().Add(-time.Minute)}.SetOn(&f.machine.ObjectMeta)
+	f.node.Spec.Unschedulable = true
 	return f
 }
 
@@ -179,6 +181,24 @@ func TestDrainSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	g.Expect(report).To(And(HaveField("IsOver", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
 }
 
+func TestDrainIsConfirmedOnceAndOnlyBeforeAnEviction(t *testing.T) {
+	g, f := NewWithT(t), newFixture()
+	answers := []bool{false, true}
+	r := f.request()
+	r.Confirm = func(context.Context) (isDue bool, _ error) {
+		isDue, answers = answers[0], answers[1:]
+		return isDue, nil
+	}
+	g.Expect(f.drainer(daemonPod()).Drain(t.Context(), r).IsOver).To(BeTrue())
+
+	d := f.drainer(pod("web"))
+	g.Expect(d.Drain(t.Context(), r).Postponed).To(BeTrue())
+	g.Expect(f.evicted).To(BeEmpty())
+	for range 2 {
+		g.Expect(d.Drain(t.Context(), r).Obstacle).To(ContainSubstring("jobs/web"))
+	}
+}
+
 func TestDrainEvictsTheOtherPodsIfABudgetAsksForARetry(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
@@ -264,7 +284,7 @@ func TestDrainFindsANodeWithoutAProviderIDByItsName(t *testing.T) {
 			}
 
 			d := f.drainer(pod("web"))
-			g.Expect(d.MayHaveNode(f.machine)).To(Equal(row.drains || f.machine.Spec.ProviderID != ""))
+			g.Expect(d.Nodes.MayHaveNode(f.machine)).To(Equal(row.drains || f.machine.Spec.ProviderID != ""))
 			g.Expect(d.Drain(t.Context(), f.request()).IsOver).To(Equal(!row.drains))
 			g.Expect(len(f.evicted) > 0).To(Equal(row.drains))
 		})
@@ -276,9 +296,9 @@ func TestFindsNoNodeIsFalseIfTheNodesCannotBeRead(t *testing.T) {
 	f := newFixture()
 	f.machine.Spec = clusterv1.MachineSpec{ClusterName: f.cluster.Name, ProviderID: "host://2"}
 	d := f.drainer()
-	g.Expect(d.FindsNoNode(f.machine)).To(BeTrue())
+	g.Expect(d.Nodes.FindsNoNode(f.machine)).To(BeTrue())
 	f.listErr = rejecting[*corev1.NodeList](errForbidden)
-	g.Expect(d.FindsNoNode(f.machine)).To(BeFalse())
+	g.Expect(d.Nodes.FindsNoNode(f.machine)).To(BeFalse())
 }
 
 func TestDrainNeedsNoPermissionForMachineDrainRules(t *testing.T) {
@@ -381,7 +401,7 @@ func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
 	} {
 		t.Run(message, func(t *testing.T) {
 			f := newFixture()
-			f.evictionErr = errors.New(message)
+			f.evictionErr = &apierrors.StatusError{ErrStatus: metav1.Status{Status: metav1.StatusFailure, Code: http.StatusInternalServerError, Message: message}}
 			report := f.drainer(pod("web")).Drain(t.Context(), f.overdue())
 			NewWithT(t).Expect(report).To(And(HaveField("IsOver", !needsMoreTime), HaveField("IsRefused", !needsMoreTime)))
 		})
@@ -398,7 +418,7 @@ func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
 		neighbor.Status.NodeRef.Name = "pc-2"
 		web := pod("web")
 		web.Spec.NodeName = "pc-2"
-		d := f.drainer(pod("database"), pod("job"), attachedTo("pc-1"), web, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-2"}})
+		d := f.drainer(pod("database"), pod("job"), attachedTo("pc-1"), web, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-2"}, Spec: corev1.NodeSpec{Unschedulable: true}})
 
 		d.Drain(t.Context(), f.request())
 		d.Drain(t.Context(), Request{Cluster: f.cluster, Machine: neighbor})

@@ -20,8 +20,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"regexp"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
@@ -37,6 +40,8 @@ const roundMemory = 10 * time.Minute
 
 var errNotRequested = errors.New("it waits for its turn, because other evictions are slow")
 
+var errNoLongerDue = errors.New("the drain is no longer due")
+
 // round requests the eviction of each Pod of a Node once, in as many attempts as that takes. Cluster API's package starts
 // every attempt with the same Pod, so slow answers would keep it from ever reaching the last Pods.
 //
@@ -45,10 +50,15 @@ var errNotRequested = errors.New("it waits for its turn, because other evictions
 type round struct {
 	// answers holds the result of each request of this round, and previous those of the round before.
 	answers, previous map[podKey]error
+	// failures holds the errors of the last attempt.
+	failures []error
 	// isUnfinished is true if the last attempt had no time for some Pod.
 	isUnfinished bool
 	// failingSince is the time since which each attempt has failed to reach the Node, or zero.
 	failingSince time.Time
+	isConfirmed  bool
+	// uncordonedSince is the time since which the cached Node has lacked the cordon, or zero.
+	uncordonedSince time.Time
 	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
 	fewestPods   int
 	progressedAt time.Time
@@ -77,6 +87,17 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 	return r
 }
 
+// confirm returns an error unless the owner has confirmed the drain once.
+func (r *round) confirm(ctx context.Context, request Request) (err error) {
+	if r.isConfirmed || request.Confirm == nil {
+		return nil
+	}
+	if r.isConfirmed, err = request.Confirm(ctx); !r.isConfirmed {
+		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
+	}
+	return nil
+}
+
 // noteAttempt updates failingSince, and returns it.
 func (r *round) noteAttempt(result workload.Result, now time.Time) time.Time {
 	if result.Failed() {
@@ -103,7 +124,11 @@ func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain
 
 	helper := *v.helper
 	helper.RemoteClient = evictingClient{Client: v.remote, evict: func(pod, request client.Object) error {
-		return r.evict(ctx, v.sender, pod, request)
+		err := r.evict(ctx, v.sender, pod, request)
+		if client.IgnoreNotFound(err) != nil {
+			r.failures = append(r.failures, err)
+		}
+		return err
 	}}
 	return helper.EvictPods(context.WithoutCancel(ctx), pods) // The round also answers after the time is over.
 }
@@ -113,7 +138,7 @@ func (r *round) beginAttempt() {
 	if !r.isUnfinished {
 		r.previous, r.answers = r.answers, map[podKey]error{}
 	}
-	r.isUnfinished = false
+	r.isUnfinished, r.failures = false, nil
 }
 
 // evict returns the latest answer for a Pod. It sends a request only if this round has sent none, and ctx is not done.
@@ -136,6 +161,15 @@ func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request 
 	defer cancel()
 	r.answers[key] = sender.Send(requestCtx, pod, request)
 	return r.answers[key]
+}
+
+// refusal matches the answer of a disruption budget, several budgets, a webhook or an admission policy. Their status codes
+// do not tell them from an overloaded or failing API server.
+var refusal = regexp.MustCompile(`violate the pod's disruption budget|more than one PodDisruptionBudget|denied (the )?request`)
+
+func isRefusal(answer error) bool {
+	var rejection apierrors.APIStatus
+	return errors.As(answer, &rejection) && refusal.MatchString(rejection.Status().Message)
 }
 
 // evictingClient passes the evictions of Cluster API's package to a function.

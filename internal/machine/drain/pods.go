@@ -23,20 +23,17 @@ import (
 	"slices"
 	"time"
 
-	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
-
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1helpers "k8s.io/component-helpers/scheduling/corev1"
+	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
-
-// unlistedPods is a failure to classify the Pods of a reachable cluster, such as an invalid MachineDrainRule.
-type unlistedPods struct{ error }
 
 // listWork returns the Pods for which the drain waits. The Pods that have come through the cordon are evicted only when
 // no other is left, because each eviction causes another one of them. onlyReturned is then true.
@@ -81,7 +78,7 @@ func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrai
 // listPodsExcept also omits the Pods that isIgnored matches. Before 1.15, Cluster API's package would wait forever for a
 // finished Pod with the behavior WaitCompleted.
 func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
-	helper.RemoteClient = podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool {
+	helper.RemoteClient = &podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool {
 		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed || isIgnored(pod)
 	}}
 	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
@@ -95,19 +92,49 @@ func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIg
 	if isFailedRequest {
 		return pods, err
 	}
-	return nil, unlistedPods{err}
+	return nil, obstacle{err} // For example, a MachineDrainRule is invalid.
 }
 
-// podFilter hides Pods from Cluster API's package.
+// podFilter hides Pods from Cluster API's package. It also completes a shared list of Namespaces, because that package
+// fails for a Pod whose Namespace is newer.
 type podFilter struct {
 	client.Client
-	omits func(corev1.Pod) bool
+	omits      func(corev1.Pod) bool
+	namespaces []string
 }
 
-func (c podFilter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	err := c.Client.List(ctx, list, options...)
-	if pods, isPods := list.(*corev1.PodList); isPods {
-		pods.Items = slices.DeleteFunc(pods.Items, c.omits)
+func (c *podFilter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if err := c.Client.List(ctx, list, options...); err != nil {
+		return err
 	}
-	return err
+
+	switch list := list.(type) {
+	case *corev1.PodList:
+		list.Items = slices.DeleteFunc(list.Items, c.omits)
+		for i := range list.Items {
+			c.namespaces = append(c.namespaces, list.Items[i].Namespace)
+		}
+	case *corev1.NamespaceList:
+		for _, name := range c.namespaces {
+			if slices.ContainsFunc(list.Items, func(n corev1.Namespace) bool { return n.Name == name }) {
+				continue
+			}
+			namespace, err := object.Find[corev1.Namespace](ctx, c, client.ObjectKey{Name: name})
+			if err != nil {
+				return err
+			}
+			if namespace != nil {
+				list.Items = append(slices.Clip(list.Items), *namespace)
+			}
+		}
+	}
+	return nil
+}
+
+func sortedNames(pods *capidrain.PodDeleteList) (names []string) {
+	for _, pod := range pods.Pods() {
+		names = append(names, client.ObjectKeyFromObject(pod).String())
+	}
+	slices.Sort(names)
+	return names
 }

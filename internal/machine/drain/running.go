@@ -18,14 +18,12 @@ package drain
 
 import (
 	"context"
-	"slices"
 
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // Running describes the unfinished Pods of a Node that a drain would not skip if the Node were reachable. It is zero if
@@ -58,12 +56,7 @@ func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Runni
 		pods = v.withEvictedPods(ctx, pods)
 	}
 
-	var names []string
-	for _, pod := range pods.Pods() {
-		names = append(names, client.ObjectKeyFromObject(pod).String())
-	}
-
-	slices.Sort(names)
+	names := sortedNames(pods)
 	return Running{Names: names, AllHaveFinished: len(names) == 0 && noderefutil.IsNodeReady(v.node)}
 }
 

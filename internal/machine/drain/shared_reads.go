@@ -35,9 +35,9 @@ import (
 // Apply MachineDrainRules in a drain.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machinedrainrules,verbs=list
 
-// sharedReads lets the drains of all Nodes share, for one poll interval, the reads that do not depend on the Node.
-// Cluster API's package expects a cache for them, and hundreds of Nodes can close at once. The results must not be modified.
-type sharedReads struct {
+// SharedReads lets the drains of all Nodes share, for one poll interval, the reads that do not depend on the Node.
+// Cluster API's package expects a cache for them, and hundreds of Nodes can close at once. The zero value is ready to use.
+type SharedReads struct {
 	results memo.Reads[readKey, any]
 }
 
@@ -48,8 +48,9 @@ type readKey struct {
 	object  client.ObjectKey
 }
 
-// share stores the result of a recent successful read in into. If there is none, it calls read, which must fill into.
-func share[T any](ctx context.Context, reads *sharedReads, key readKey, into *T, read func() error) error {
+// share stores the result of a recent successful read in into, where it must not be modified. If there is none, it calls
+// read, which must fill into.
+func share[T any](ctx context.Context, reads *SharedReads, key readKey, into *T, read func() error) error {
 	key.kind = fmt.Sprintf("%T", into)
 	result, err := reads.results.Get(ctx, key, memo.Freshness{MaxAge: PollInterval, Now: time.Now()}, func() (any, error) {
 		err := read()
@@ -63,7 +64,7 @@ func share[T any](ctx context.Context, reads *sharedReads, key readKey, into *T,
 
 // drainRules returns a client that can only list the MachineDrainRules of a namespace. It lists none if the manager may
 // not read them, because a drain without rules protects more Pods than no drain.
-func (s *sharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (client.Client, error) {
+func (s *SharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (client.Client, error) {
 	rules := &clusterv1.MachineDrainRuleList{}
 	err := share(ctx, s, readKey{object: client.ObjectKey{Namespace: namespace}}, rules, func() error {
 		err := management.List(ctx, rules, client.InNamespace(namespace))
@@ -99,7 +100,7 @@ func (c rulesClient) List(_ context.Context, list client.ObjectList, _ ...client
 type sharingClient struct {
 	client.Client
 	cluster client.ObjectKey
-	reads   *sharedReads
+	reads   *SharedReads
 }
 
 func (c sharingClient) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {

@@ -59,12 +59,12 @@ const (
 type Node struct {
 	Suspect
 	claim claim
-	// machineIsGone is true if no Machine has the name in Suspect.machine.
+	// machineIsGone is true if no Machine has the name in Suspect.Machine.
 	machineIsGone bool
 	// awaitsOwnMachine is true if that Machine is starting. Its events reach the controller, so no poll is needed.
 	awaitsOwnMachine bool
-	// deletionFailure explains why the Node could not be deleted. It is usually empty.
-	deletionFailure string
+	// DeletionFailure explains why the Node could not be deleted. It is usually empty.
+	DeletionFailure string
 }
 
 // IsLeftBehind reports whether the Node belongs in a status. A closed Node does until a Machine refers to it.
@@ -91,18 +91,28 @@ func (n Node) IsStopped() bool {
 	return wasNeverAdopted || n.hasClosingTaint
 }
 
-func (n Node) needsClosing() bool {
+// NeedsClosing reports whether the Node must get the closing taint.
+func (n Node) NeedsClosing() bool {
 	canBeClosed := n.isRunning && !n.isAnnotatedWithPool && !n.hasClosingTaint
 	return canBeClosed && n.claim == unclaimed
 }
 
-func (n Node) needsDeletion() bool {
+// NeedsDeletion reports whether the Node has stopped with its Machine, and nothing else would delete it.
+func (n Node) NeedsDeletion() bool {
+	if n.isLast {
+		return n.machineIsGone && !n.mayHaveOutlivedMachine()
+	}
+
 	isOfDeletedMachine := n.hasMachineName && n.machineIsGone
 	isAbandoned := isOfDeletedMachine && n.claim == unclaimed
 	return isAbandoned && n.stoppedWithMachine()
 }
 
-func (n Node) needsReopening() bool { return n.hasClosingTaint && n.claim == adopted }
+// NeedsWrite reports whether the Node must be closed or reopened.
+func (n Node) NeedsWrite() bool { return n.NeedsClosing() || n.NeedsReopening() }
+
+// NeedsReopening reports whether the Node has the closing taint, and a Machine again.
+func (n Node) NeedsReopening() bool { return n.hasClosingTaint && n.claim == adopted }
 
 // isInDoubt reports whether the Node stays open because it may belong to a starting Machine of another owner.
 func (n Node) isInDoubt() bool {
@@ -126,7 +136,7 @@ func RecheckAfter(found []Node) time.Duration {
 // A suspect is a Node that may have outlived its Machine. It needs to be reopened if it was tainted for that reason,
 // and has been adopted since. The result includes Nodes that a starting Machine may still adopt: see [Node.IsLeftBehind].
 func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspects []Suspect) (found []Node, err error) {
-	machines := &clusterMachines{reader: c, cluster: cluster}
+	machines := &Machines{Reader: c, Cluster: cluster}
 	for _, suspect := range suspects {
 		node, err := machines.judge(ctx, suspect)
 		if err != nil {
@@ -141,7 +151,7 @@ func Find(ctx context.Context, c client.Reader, cluster client.ObjectKey, suspec
 		if suspect.machineSet != "" {
 			set := &clusterv1.MachineSet{}
 			err := c.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: suspect.machineSet}, set)
-			hasOtherEvidence := suspect.isAnnotatedWithPool || node.needsReopening()
+			hasOtherEvidence := suspect.isAnnotatedWithPool || node.NeedsReopening()
 			if apierrors.IsNotFound(err) && !hasOtherEvidence {
 				continue
 			}
@@ -164,18 +174,18 @@ func isActiveSetOfPool(set *clusterv1.MachineSet, cluster string) bool {
 	return isOfPool && set.Spec.ClusterName == cluster && !annotations.HasPaused(set)
 }
 
-// clusterMachines reads the Machines of a Cluster for one search, and lists them at most once.
-type clusterMachines struct {
-	reader  client.Reader
-	cluster client.ObjectKey
+// Machines reads the Machines of a Cluster for one search, and lists them at most once.
+type Machines struct {
+	Reader  client.Reader
+	Cluster client.ObjectKey
 	listed  *clusterv1.MachineList
 }
 
-func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error) {
+func (m *Machines) list(ctx context.Context) ([]clusterv1.Machine, error) {
 	if m.listed == nil {
 		all := &clusterv1.MachineList{}
-		ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: m.cluster.Name}
-		if err := m.reader.List(ctx, all, client.InNamespace(m.cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
+		ofCluster := client.MatchingLabels{clusterv1.ClusterNameLabel: m.Cluster.Name}
+		if err := m.Reader.List(ctx, all, client.InNamespace(m.Cluster.Namespace), ofCluster, client.UnsafeDisableDeepCopy); err != nil {
 			return nil, err
 		}
 		m.listed = all
@@ -185,11 +195,11 @@ func (m *clusterMachines) list(ctx context.Context) ([]clusterv1.Machine, error)
 
 // judge finds the strongest claim on a Node. It lists the Machines of the Cluster only if the expected Machine does not
 // account for the Node.
-func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, error) {
+func (m *Machines) judge(ctx context.Context, suspect Suspect) (Node, error) {
 	node := Node{Suspect: suspect, claim: suspect.minClaim} // For example, a control plane Node is never unclaimed.
-	if suspect.machine != "" {
+	if suspect.Machine != "" {
 		expected := &clusterv1.Machine{}
-		err := m.reader.Get(ctx, client.ObjectKey{Namespace: m.cluster.Namespace, Name: suspect.machine}, expected, client.UnsafeDisableDeepCopy)
+		err := m.Reader.Get(ctx, client.ObjectKey{Namespace: m.Cluster.Namespace, Name: suspect.Machine}, expected, client.UnsafeDisableDeepCopy)
 		switch {
 		case apierrors.IsNotFound(err):
 			node.machineIsGone = true
@@ -202,7 +212,7 @@ func (m *clusterMachines) judge(ctx context.Context, suspect Suspect) (Node, err
 		// For a Node with the closing taint, the search continues: if another Machine has adopted it, the taint must be removed.
 		node.awaitsOwnMachine = node.claim == awaited
 		staysOpenForOwnMachine := node.awaitsOwnMachine && !suspect.hasClosingTaint
-		if node.claim == adopted || staysOpenForOwnMachine {
+		if node.claim == adopted || staysOpenForOwnMachine || suspect.isLast {
 			return node, nil
 		}
 	}
@@ -234,7 +244,7 @@ func claimOf(machine *clusterv1.Machine, suspect Suspect) claim {
 
 	// A matching name suggests it. An older Node was not registered by this Machine, which may still take it over.
 	matchesHostName := slices.ContainsFunc(machine.Status.Addresses, func(a clusterv1.MachineAddress) bool { return a.Address == suspect.Name })
-	matchesMachineName := machine.Name == suspect.machine || isNamedAfter(suspect.Name, machine.Name)
+	matchesMachineName := machine.Name == suspect.Machine || isNamedAfter(suspect.Name, machine.Name)
 	nodeIsOlder := suspect.created.Before(&machine.CreationTimestamp)
 	if matchesMachineName || matchesHostName {
 		if nodeIsOlder {
@@ -299,10 +309,10 @@ func DescribeStopped(cluster string, found []Node) string {
 	var names []string
 	failure := ""
 	for _, node := range found {
-		stays := !node.needsDeletion() || node.deletionFailure != ""
+		stays := !node.NeedsDeletion() || node.DeletionFailure != ""
 		if node.IsStopped() && node.IsLeftBehind() && stays {
 			names = append(names, node.Name)
-			failure = cmp.Or(failure, node.deletionFailure)
+			failure = cmp.Or(failure, node.DeletionFailure)
 		}
 	}
 

@@ -25,57 +25,35 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func lentNode(name string) corev1.Node {
-	return newNode(name, "host://"+name, annotated("workers-abcde-fghij", "MachineSet", "workers-abcde"))
-}
-
-// afterRestart returns what a new manager finds and stores for the pool workers.
-func afterRestart(stored []v1alpha1.KnownHost, nodes ...corev1.Node) ([]Suspect, []v1alpha1.KnownHost) {
-	memory := &HostMemory{}
-	pools := []Pool{{Cluster: clusterKey, Kind: "MachineDeployment", Name: "workers"}}
-	memory.Restore(stored, pools)
-	pools[0].Suspects = IndexByPool(nodes, memory.Of(clusterKey)).OfMachineDeployment("workers")
-	return pools[0].Suspects, memory.Record(stored, pools)
-}
-
-func TestKnownHostStaysLinkedToItsPoolAcrossRestartsUntilItIsAdopted(t *testing.T) {
-	g := NewWithT(t)
-	_, stored := afterRestart(nil, lentNode("pc-0077"), lentNode("workers-abcde-fghij"))
-	g.Expect(stored).To(ConsistOf(v1alpha1.KnownHost{NodeName: "pc-0077", ProviderID: "host://pc-0077", Pool: "MachineDeployment/workers"}))
-	g.Expect(afterRestartStores(stored)).To(Equal(stored))
-	suspects, _ := afterRestart(stored, newNode("pc-0077", "host://other"))
-	g.Expect(suspects).To(BeEmpty())
-
-	node := newNode("pc-0077", "")
-	remote := fake.NewClientBuilder().WithObjects(&node).Build()
-	search := func(c client.Reader) []string {
-		suspects, stored = afterRestart(stored, node)
-		remaining := apply(t, remote, suspects, c, c)
-		g.Expect(remote.Get(t.Context(), client.ObjectKeyFromObject(&node), &node)).To(Succeed())
-		return Running(remaining)
+func nodeOf(machineSet, name string) corev1.Node {
+	node := corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.NodeSpec{ProviderID: "host://" + name}}
+	node.Annotations = map[string]string{
+		clusterv1.MachineAnnotation: machineSet + "-fghij", clusterv1.OwnerKindAnnotation: "MachineSet", clusterv1.OwnerNameAnnotation: machineSet,
 	}
-	for range 2 {
-		g.Expect(search(management(g))).To(ConsistOf("pc-0077"))
-		g.Expect(node.Spec.Taints).To(HaveLen(2))
-	}
-	g.Expect(search(management(g, newMachine("next", "host://1", "pc-0077", registered+1)))).To(BeEmpty())
-	g.Expect(node.Spec.Taints).To(ConsistOf(foreignTaint))
+	return node
 }
 
+func lentNode(name string) corev1.Node { return nodeOf("workers-abcde", name) }
+
+// afterRestartStores returns what a new manager stores for the pool workers.
 func afterRestartStores(stored []v1alpha1.KnownHost, nodes ...corev1.Node) []v1alpha1.KnownHost {
-	_, next := afterRestart(stored, nodes...)
-	return next
+	memory := &HostMemory{}
+	pools := []Pool{{Kind: "MachineDeployment", Name: "workers"}}
+	memory.Restore(stored, pools)
+	pools[0].Suspects = IndexByPool(nodes, memory.Of(client.ObjectKey{})).OfMachineDeployment("workers")
+	return memory.Record(stored, pools)
 }
 
 func TestRecordDropsTheHostsOfOtherPools(t *testing.T) {
 	stored := []v1alpha1.KnownHost{{NodeName: "moved", Pool: "MachineDeployment/workers"}, {NodeName: "unmatched", Pool: "MachinePool/workers"}}
-	moved := newNode("moved", "host://1", annotated("gpu-abcde-fghij", "MachineSet", "gpu-abcde"))
+	moved := nodeOf("gpu-abcde", "moved")
 	NewWithT(t).Expect(afterRestartStores(stored, moved)).To(BeEmpty())
 }
 

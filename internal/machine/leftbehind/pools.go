@@ -56,7 +56,7 @@ func IndexByPool(nodes []corev1.Node, hosts Hosts) PoolIndex {
 func (index PoolIndex) add(pool string, suspect Suspect) { index[pool] = append(index[pool], suspect) }
 
 func poolSuspectOf(node *corev1.Node, machine string) Suspect {
-	return Suspect{Name: node.Name, machine: machine, isOfPool: true}.withStateOf(node)
+	return Suspect{Name: node.Name, Machine: machine, isOfPool: true}.withStateOf(node)
 }
 
 func (index PoolIndex) addByAnnotation(node *corev1.Node, machine string) {

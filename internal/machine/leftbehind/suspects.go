@@ -14,9 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools, and keeps new
-// Pods off them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
-// because its host was not reset. It deletes only a Node that Cluster API has left, and that stopped with its Machine.
+// Package leftbehind finds the Nodes that have outlived their Machines, for ScheduledMachines and pools. It judges
+// which must be closed to new Pods, and controllers/nodes/leftnodes writes them. Such a Node either kept running while its Machine was lost, as in a restore, or has registered again
+// because its host was not reset.
+// Only a Node that Cluster API has left, and that stopped with its Machine, may be deleted.
 package leftbehind
 
 import (
@@ -48,8 +49,8 @@ type Suspect struct {
 
 	uid     types.UID
 	created metav1.Time
-	// machine names the Machine that the Node's annotation or name points to. It is empty if only the provider ID matches.
-	machine string
+	// Machine names the Machine that the Node's annotation or name points to. It is empty if only the provider ID matches.
+	Machine string
 	// machineSet is the MachineSet in the Node's annotation or name. A name is evidence only if that MachineSet exists.
 	machineSet string
 	// isAnnotatedWithPool is true if Cluster API's annotations link the Node to a pool. Such a Node still has the
@@ -61,22 +62,23 @@ type Suspect struct {
 	hasMachineName bool
 	// minClaim applies even if no Machine claims the Node.
 	minClaim claim
-	// machineEnd is when the Machine last existed, or zero if that is unknown. Only a [Closer] sets it.
-	machineEnd time.Time
-	// isOfPool is false for a ScheduledMachine, which deletes the Node that Cluster API has adopted by its UID.
-	isOfPool bool
+	// MachineEnd is when the Machine last existed, or zero if that is unknown. A search does not set it.
+	MachineEnd time.Time
+	// isOfPool is false for a ScheduledMachine, which knows the Node that Cluster API had linked. isLast is true for that Node.
+	isOfPool, isLast bool
 	// annotatedMachine is the Machine in Cluster API's annotation.
 	annotatedMachine string
 	isRunning        bool
 	hasClosingTaint  bool
 	// isDead is true if the kubelet has stopped reporting, and nothing else deletes the Node once its Machine is gone.
 	isDead bool
-	// readinessChanged is the last transition of the Ready condition.
-	readinessChanged time.Time
+	// readinessChanged and heartbeat are the times of the Ready condition.
+	readinessChanged, heartbeat time.Time
+	isCordoned                  bool
 }
 
 func suspectOf(node *corev1.Node, machine string) Suspect {
-	return Suspect{Name: node.Name, machine: machine}.withStateOf(node)
+	return Suspect{Name: node.Name, Machine: machine}.withStateOf(node)
 }
 
 // withStateOf returns the suspect with the current state of its Node. It keeps the links to the Machine.
@@ -90,7 +92,8 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 	s.hasClosingTaint = taints.IsLeftBehind(node)
 	s.isDead = (s.isOfPool || wasNeverAdopted(node)) && workload.Readiness(node) == corev1.ConditionUnknown
 	ready := ptr.Deref(noderefutil.GetReadyCondition(&node.Status), corev1.NodeCondition{})
-	s.readinessChanged = ready.LastTransitionTime.Time
+	s.readinessChanged, s.heartbeat = ready.LastTransitionTime.Time, ready.LastHeartbeatTime.Time
+	s.isCordoned = node.Spec.Unschedulable
 
 	hasRole := func(role string) bool { return metav1.HasLabel(node.ObjectMeta, "node-role.kubernetes.io/"+role) }
 	if slices.ContainsFunc(controlPlaneRoles, hasRole) {
@@ -103,7 +106,33 @@ func (s Suspect) withStateOf(node *corev1.Node) Suspect {
 // missed some heartbeats, and would not register again. An older Node that just has the name of a ScheduledMachine's
 // host is not deleted either, but only reported.
 func (s Suspect) stoppedWithMachine() bool {
-	return s.isDead && s.created.Time.Before(s.machineEnd) && s.readinessChanged.Before(s.machineEnd.Add(StopTime))
+	return s.isDead && s.created.Time.Before(s.MachineEnd) && s.readinessChanged.Before(s.MachineEnd.Add(StopTime))
+}
+
+// LastNode returns a Node that Cluster API has annotated with the Machine of a ScheduledMachine. Its link is certain, so it
+// can be deleted before Kubernetes has noticed that its host has stopped.
+func LastNode(node *corev1.Node, machineEnd time.Time) Node {
+	suspect := suspectOf(node, node.Annotations[clusterv1.MachineAnnotation])
+	suspect.isLast, suspect.MachineEnd = true, machineEnd
+	return Node{Suspect: suspect}
+}
+
+// mayHaveOutlivedMachine reports whether a Node's kubelet ran after the end of its Machine, for example because the host joined
+// by hand during an outage of the manager. If that end is unknown, it is true for any Node that is in service.
+func (s Suspect) mayHaveOutlivedMachine() bool {
+	if s.MachineEnd.IsZero() {
+		return s.IsReady && !s.isCordoned
+	}
+	return s.heartbeat.After(s.MachineEnd.Add(StopTime))
+}
+
+// Released returns the Nodes of a terminating ScheduledMachine, which are left to the user.
+func Released(sm *v1alpha1.ScheduledMachine, nodes []corev1.Node) (released []Node) {
+	for _, suspect := range OfScheduledMachine(sm, nil, nodes) {
+		suspect.minClaim = adopted
+		released = append(released, Node{Suspect: suspect, claim: adopted})
+	}
+	return released
 }
 
 // Changed reports whether an update of a Node can change the result of a search.

@@ -17,17 +17,12 @@ limitations under the License.
 package shutdown
 
 import (
-	"context"
-	"fmt"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
 // These annotations store a [Drain] on a Machine. Their prefix is reserved, so a machineTemplate cannot set them.
@@ -35,10 +30,6 @@ const (
 	DrainStartAnnotation = v1alpha1.ShutdownSinceAnnotation + ".drain-start"
 	DrainEndAnnotation   = v1alpha1.ShutdownSinceAnnotation + ".drain-end"
 )
-
-// cordonAnnotation marks a cordon that a drain has set, so that the manager never removes an administrator's. The value
-// is the start of that drain.
-const cordonAnnotation = "5spot.finos.org/drain-cordon"
 
 // Drain is the progress of the drain that precedes the deletion of a Machine. The times come from the real clock, like
 // those of Cluster API's drain.
@@ -67,40 +58,6 @@ func (d Drain) Equal(other Drain) bool {
 func (d Drain) SetOn(machine *metav1.ObjectMeta) {
 	setTime(machine, DrainStartAnnotation, d.Started)
 	setTime(machine, DrainEndAnnotation, d.Ended)
-}
-
-// Cordon keeps new Pods off a Node, unless another user or controller has already cordoned it. It also takes over the
-// cordon of a cancelled drain, so that a concurrent [Uncordon] fails with a conflict.
-func (d Drain) Cordon(ctx context.Context, workload client.Client, node *corev1.Node) error {
-	if node.Spec.Unschedulable && !HasDrainCordon(node) {
-		return nil
-	}
-
-	_, err := taints.Write(ctx, workload, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) {
-		node.Spec.Unschedulable = true
-		setTime(&node.ObjectMeta, cordonAnnotation, d.Started)
-	})
-	if err != nil {
-		return fmt.Errorf("cordoning the Node: %w", err)
-	}
-	return nil
-}
-
-// HasDrainCordon reports whether [Drain.Cordon] has cordoned a Node.
-func HasDrainCordon(node *corev1.Node) bool {
-	return metav1.HasAnnotation(node.ObjectMeta, cordonAnnotation)
-}
-
-// Uncordon removes the cordon of a cancelled drain. The Node must have that cordon.
-func Uncordon(ctx context.Context, workload client.Client, node *corev1.Node) error {
-	_, err := taints.Write(ctx, workload, node, v1alpha1.NodeFieldManager, func(node *corev1.Node) {
-		node.Spec.Unschedulable = false
-		delete(node.Annotations, cordonAnnotation)
-	})
-	if err != nil {
-		return fmt.Errorf("uncordoning the Node: %w", err)
-	}
-	return nil
 }
 
 // Timeouts limit a drain. In the manager's, any Pod keeps the Machine until Pods expires. Afterwards, volumes, stopping

@@ -49,7 +49,7 @@ func whyHeld(in Input, s Snapshot) (h Hold) {
 	}
 
 	_, isClosed := taints.Closed(s.Node, v1alpha1.ClosingTaint)
-	if in.Closing && !isClosed { // The closing taint must replace the pending taint without a gap.
+	if in.WaitsForIdle() && !isClosed { // The closing taint must replace the pending taint without a gap.
 		h.addWatched(ShuttingDown)
 	}
 
@@ -79,5 +79,5 @@ func (h *Hold) add(cause string) {
 }
 
 // addWatched is like add, but without polling. Use it only if an existing watch already reports the end of the reason.
-// The watch of Nodes ignores most changes, such as those of labels: see nodeChanged in internal/workload/nodes.go.
+// The watch of Nodes ignores most changes, such as those of labels: see TaintsChanged in internal/workload/nodes.go.
 func (h *Hold) addWatched(cause string) { h.Cause = cmp.Or(h.Cause, cause) }

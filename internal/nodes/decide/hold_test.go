@@ -42,12 +42,12 @@ func TestForKeepsThePendingTaintExactlyIfItGivesACause(t *testing.T) {
 			cause: "the declared taints are invalid",
 		},
 		"the closing taint is missing": {
-			setup: func(in *decide.Input, _ *decide.Snapshot) { in.Closing = true },
+			setup: func(in *decide.Input, _ *decide.Snapshot) { in.Scope, in.Closing = decide.FirstTaints, decide.Keep },
 			cause: decide.ShuttingDown,
 		},
 		"the closing taint is present": {
 			setup: func(in *decide.Input, s *decide.Snapshot) {
-				in.Closing = true
+				in.Scope, in.Closing = decide.FirstTaints, decide.Keep
 				taints.Close(v1alpha1.ClosingTaint, fixtures.MachineCreated)(s.Node)
 			},
 		},

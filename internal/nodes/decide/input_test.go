@@ -20,12 +20,9 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 )
@@ -60,20 +57,4 @@ func TestOmitStartupKeysNamesTheKeyInTheAppliedMessage(t *testing.T) {
 	in.OmitStartupKeys()
 	g.Expect(in.Taints).To(Equal(fixtures.Input().Taints))
 	g.Expect(in.AppliedMessage).To(HavePrefix("The taint node.cilium.io/agent-not-ready in nodeTaints is not applied. "))
-}
-
-func TestUnlinkedNodeNamesHasEachNameOnceUntilTheNodeIsLinked(t *testing.T) {
-	g := NewWithT(t)
-	in := fixtures.Input()
-	in.Machine.Status.Addresses = clusterv1.MachineAddresses{
-		{Type: clusterv1.MachineInternalDNS, Address: "pc-7.example.com"},
-		{Type: clusterv1.MachineHostName, Address: "worker"},
-	}
-	g.Expect(decide.UnlinkedNodeNames(in.Object, in.Machine)).To(BeEmpty())
-
-	conditions.Set(in.Object, metav1.Condition{Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.NoNodeYetReason})
-	g.Expect(decide.UnlinkedNodeNames(in.Object, in.Machine)).To(ConsistOf("worker", "pc-7.example.com"))
-
-	in.Machine.Status.NodeRef.Name = "worker"
-	g.Expect(decide.UnlinkedNodeNames(in.Object, in.Machine)).To(BeEmpty())
 }

@@ -20,6 +20,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/cluster-api/util"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -29,9 +30,9 @@ import (
 // planFor computes the changes to the Node's taints. Even while the declared taints are invalid, the plan removes the
 // closing taint after a cancelled shutdown.
 func planFor(in Input, s Snapshot, hold Hold) taints.Plan {
-	keep := taints.Options{KeepPending: hold.Cause != "", KeepClosing: in.InGracePeriod}
+	keep := taints.Options{KeepPending: hold.Cause != "", KeepClosing: in.Closing != Remove}
 	plan := taints.ForWithOptions(s.Node, desiredTaints(in, s.Node), keep)
-	plan.Include(taints.Notify(in.Notices))
+	plan.Include(func(node *corev1.Node) { in.setShutdownTaints(node, util.IsNodeReady(s.Node)) })
 	plan.Taints = withAetherTaint(s, plan)
 	plan.Late, plan.Since = dateTaints(in, s, plan)
 	return plan

@@ -125,7 +125,7 @@ func holdCause(in decide.Input, d decide.Decision, r Report) string {
 		return tainted.Message
 	case !r.Seen: // Only the Node shows what it waits for.
 		return lastCause(in)
-	case in.Closing: // The other causes no longer matter.
+	case in.WaitsForIdle(): // The other causes no longer matter.
 		return decide.ShuttingDown
 	case d.Hold.Cause != "":
 		return d.Hold.Cause

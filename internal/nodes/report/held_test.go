@@ -48,8 +48,7 @@ func TestOfReportsWhyANodeIsHeldAndWarnsAfterFiveMinutes(t *testing.T) {
 		},
 		decide.ShuttingDown: func(in *decide.Input, s *decide.Snapshot) {
 			in.HoldBecause = "a pool is missing"
-			in.InGracePeriod = true
-			in.Closing = true
+			in.Scope, in.Closing = decide.FirstTaints, decide.Keep
 			taints.Close(v1alpha1.ClosingTaint, now)(s.Node)
 		},
 	} {

@@ -30,7 +30,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -89,18 +88,6 @@ func TestOfReportsAStartupTaint(t *testing.T) {
 	fixtures.AddTaint(node, key, "")
 
 	NewWithT(t).Expect(storeNode(&in, node).StartupTaint).To(Equal(key))
-}
-
-func TestOfReportsTheShutdownTaintsOfTheNodeBeforeTheWrite(t *testing.T) {
-	g := NewWithT(t)
-	in := fixtures.Input()
-	node := fixtures.ReadyNode()
-	taints.Close(v1alpha1.ClosingTaint, now)(node)
-	taints.Notify([]string{v1alpha1.NoticeTaintPrefix + "3h"})(node)
-
-	o := succeeded(in, decide.Snapshot{Node: node})
-	g.Expect(fixtures.TaintKeys(o.Last.Node)).To(ConsistOf("workload"))
-	g.Expect(report.Of(in, o, now)).To(And(HaveField("Closed", true), HaveField("Notified", true)))
 }
 
 func TestOfKeepsTheLastNodeOnlyIfItsStateIsUnknown(t *testing.T) {

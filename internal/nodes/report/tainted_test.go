@@ -135,12 +135,12 @@ func TestOfInTheGracePeriodReportsTaintsOnlyIfTheNodeHasReceivedThem(t *testing.
 		"tainted now, after it was recreated": {func(in *decide.Input, _ *corev1.Node) { fixtures.ReportTainted(in, "earlier") }, true},
 		"tainted now, and released":           {func(_ *decide.Input, node *corev1.Node) { fixtures.AddTaint(node, v1alpha1.PendingTaint, "") }, true},
 		"tainted now, and released behind the closing taint": {func(in *decide.Input, node *corev1.Node) {
-			in.Closing = true
+			in.Scope, in.Closing = decide.FirstTaints, decide.Keep
 			fixtures.AddTaint(node, v1alpha1.PendingTaint, "")
 			taints.Close(v1alpha1.ClosingTaint, now)(node)
 		}, true},
 		"tainted now, and still held": {func(in *decide.Input, node *corev1.Node) {
-			in.Closing = true
+			in.Scope, in.Closing = decide.FirstTaints, decide.Keep
 			fixtures.AddTaint(node, v1alpha1.PendingTaint, "")
 		}, true},
 		"the last status is frozen":      {func(in *decide.Input, _ *corev1.Node) { fixtures.ReportTainted(in, "1") }, true},
@@ -156,7 +156,7 @@ func TestOfInTheGracePeriodReportsTaintsOnlyIfTheNodeHasReceivedThem(t *testing.
 	} {
 		t.Run(name, func(t *testing.T) {
 			in := fixtures.Input()
-			in.InGracePeriod = true
+			in.Scope = decide.FirstTaints
 			node := fixtures.ReadyNode()
 			row.setup(&in, node)
 

@@ -31,7 +31,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // LookupNodesFunc is like [workload.Nodes.Lookup].
@@ -61,7 +60,7 @@ func ReadProgress(ctx context.Context, c client.Reader, p pool.Pool, cluster *cl
 func withReadinessOfNode(original *clusterv1.Machine, cluster client.ObjectKey, lookup LookupNodesFunc) *clusterv1.Machine {
 	m := original.DeepCopy()
 	nodes, known := lookup(cluster, []string{cmp.Or(m.Status.NodeRef.Name, m.Spec.ProviderID)})
-	found := slices.IndexFunc(nodes, func(node corev1.Node) bool { return workload.IsNodeOf(m, &node) })
+	found := slices.IndexFunc(nodes, func(node corev1.Node) bool { return capi.LinkOf(m, &node) == capi.Certain })
 
 	ready := metav1.Condition{Type: clusterv1.MachineReadyCondition, Status: metav1.ConditionTrue, LastTransitionTime: m.CreationTimestamp}
 	switch {

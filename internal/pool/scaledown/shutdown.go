@@ -51,8 +51,8 @@ const (
 )
 
 // Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices,
-// DrainLimit and TimedOut. The controller that accesses Nodes sets the other fields, so that an unreachable workload cluster
-// cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
+// DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
+// cluster cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
 	// Since is the start of the Machine's grace period, in RFC 3339 format. Counts of another period are ignored.

@@ -41,7 +41,7 @@ type Source struct {
 	State schedule.State
 	// Problem explains why the schedule cannot be evaluated. It is empty for a valid or disabled schedule.
 	Problem string
-	// Paused is true for any pause of the ScheduledPool, and frozen if [pause.Freezes] applies to it.
+	// Paused is true for any pause of the ScheduledPool, and frozen if that pause also forbids [pause.Upkeep].
 	Paused, frozen bool
 	// pauseCause describes that pause.
 	pauseCause string
@@ -110,7 +110,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 	s := Source{
 		Name:           sp.Name,
 		Paused:         annotations.HasPaused(sp),
-		frozen:         pause.Freezes(nil, sp),
+		frozen:         pause.Forbids(pause.Upkeep, nil, sp),
 		pauseCause:     pause.Cause(nil, "ScheduledPool", sp),
 		OnlyRaises:     sp.Spec.Outside == v1alpha1.PoolSize{},
 		TakeOver:       sp.Spec.TakeOver,

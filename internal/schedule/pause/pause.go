@@ -22,6 +22,7 @@ package pause
 
 import (
 	"encoding/json"
+	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -64,12 +65,25 @@ func Of(o metav1.Object) *Record {
 	return &value.Record
 }
 
-// Freezes reports whether a pause forbids all changes for an object, as a move or a restore needs. A pause with a record
-// does not: it only holds Machines and sizes, and their Nodes keep working. cluster may be nil.
-func Freezes(cluster *clusterv1.Cluster, o metav1.Object) bool {
-	isPaused := annotations.HasPaused(o)
+// Change is a kind of change that a pause can forbid.
+type Change int
+
+const (
+	// Upkeep keeps running Nodes usable: their taints, notices and cordons, and the cancellation of a shutdown.
+	Upkeep Change = iota
+	// Lifecycle starts or ends something: a Machine, a size, an eviction, a reclaim, or a Node without a Machine.
+	Lifecycle
+)
+
+// Forbids reports whether a pause of the Cluster or of one of the objects forbids a change. cluster may be nil.
+//
+// The pause of `kubectl 5spot pause` forbids only [Lifecycle], so its Nodes keep working. Every other pause forbids all
+// changes, as a move or a restore needs.
+func Forbids(change Change, cluster *clusterv1.Cluster, objects ...metav1.Object) bool {
 	isClusterPaused := cluster != nil && ptr.Deref(cluster.Spec.Paused, false)
-	return isClusterPaused || (isPaused && Of(o) == nil)
+	return isClusterPaused || slices.ContainsFunc(objects, func(o metav1.Object) bool {
+		return annotations.HasPaused(o) && (change == Lifecycle || Of(o) == nil)
+	})
 }
 
 // Set pauses an object in memory.

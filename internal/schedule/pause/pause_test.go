@@ -45,13 +45,13 @@ func TestOfIgnoresThePausesOfOtherTools(t *testing.T) {
 	}
 }
 
-func TestFreezesIsTrueForEveryPauseWithoutARecord(t *testing.T) {
+func TestEveryPauseWithoutARecordForbidsUpkeep(t *testing.T) {
 	g := NewWithT(t)
 	moving := &clusterv1.Cluster{Spec: clusterv1.ClusterSpec{Paused: new(true)}}
-	g.Expect(pause.Freezes(nil, &metav1.ObjectMeta{})).To(BeFalse())
-	g.Expect(pause.Freezes(&clusterv1.Cluster{}, pausedWith(storedRecord))).To(BeFalse())
-	g.Expect(pause.Freezes(nil, pausedWith(""))).To(BeTrue())
-	g.Expect(pause.Freezes(moving, pausedWith(storedRecord))).To(BeTrue())
+	g.Expect(pause.Forbids(pause.Upkeep, nil, &metav1.ObjectMeta{})).To(BeFalse())
+	g.Expect(pause.Forbids(pause.Upkeep, &clusterv1.Cluster{}, pausedWith(storedRecord))).To(BeFalse())
+	g.Expect(pause.Forbids(pause.Upkeep, nil, pausedWith(""))).To(BeTrue())
+	g.Expect(pause.Forbids(pause.Upkeep, moving, pausedWith(storedRecord))).To(BeTrue())
 }
 
 func TestCauseNamesEachPause(t *testing.T) {

@@ -21,15 +21,14 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -106,7 +105,7 @@ func drainsToReach(replicas int32, machines []clusterv1.Machine) []Drain {
 	return append(chosen, others...)
 }
 
-// podsToDrain returns the unfinished Pods that Cluster API's drain filter selects, which the manager also uses.
+// podsToDrain returns the work on the Machine's Node. It has no cache of Nodes, so it tries each name that the Node can have.
 func (r Reader) podsToDrain(ctx context.Context, machine *clusterv1.Machine) (names []string, _ error) {
 	cluster := &clusterv1.Cluster{}
 	if err := r.management.Get(ctx, clusterKey(machine), cluster); err != nil {
@@ -122,17 +121,13 @@ func (r Reader) podsToDrain(ctx context.Context, machine *clusterv1.Machine) (na
 		nodes = capi.LikelyNodeNames(machine)
 	}
 
-	helper := capidrain.Helper{Client: r.management, RemoteClient: workload}
+	var reads drain.SharedReads
 	for _, node := range nodes {
-		pods, err := helper.GetPodsForEviction(ctx, cluster, machine, node)
+		pods, err := reads.ListWork(ctx, r.management, workload, cluster, machine, node)
 		if err != nil {
 			return nil, err
 		}
-		for _, pod := range pods.Pods() {
-			if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
-				names = append(names, client.ObjectKeyFromObject(pod).String())
-			}
-		}
+		names = append(names, pods...)
 	}
 
 	slices.Sort(names)

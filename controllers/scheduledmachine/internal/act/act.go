@@ -94,8 +94,9 @@ func (a *Actor) Run(ctx context.Context, s state.Snapshot) (state.Snapshot, deci
 }
 
 // unsafeActions holds the actions that are unsafe to take based on a stale cache. For example, the timers of a
-// manager that was frozen fire before its cache shows that a user has extended the window.
-var unsafeActions = sets.New(decide.StartDrain, decide.Uncordon, decide.DeleteMachine, decide.DeleteChildren, decide.RemoveFinalizer)
+// manager that was frozen fire before its cache shows that a user has extended the window. The start of a drain only
+// causes a cordon, which can be undone, so its evictions are confirmed instead.
+var unsafeActions = sets.New(decide.DeleteMachine, decide.DeleteChildren, decide.RemoveFinalizer)
 
 // needsConfirmation reports whether the reads must be repeated without the cache before an action. That includes a
 // creation after an edit, because the cache can show that killSwitch was unset before it shows an earlier stop.
@@ -123,8 +124,8 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 		return after, nil, err
 	}
 
-	done.Tried[next.Action] = next.Action != decide.Create             // Create may repeat, because it creates a different object each time.
-	if next.Action == decide.Drain || next.Action == decide.Uncordon { // The limit of the workload cluster applies instead.
+	done.Tried[next.Action] = next.Action != decide.Create // Create may repeat, because it creates a different object each time.
+	if next.Action == decide.Drain {                       // The limit of the workload cluster applies instead.
 		after, err = a.perform(ctx, s, next, done)
 		return after, nil, err
 	}
@@ -158,11 +159,7 @@ func (a *Actor) perform(ctx context.Context, s state.Snapshot, next decide.Step,
 	case decide.StartDrain, decide.StoreDrain:
 		return a.storeDrain(ctx, s, next)
 	case decide.Drain:
-		request := drain.Request{Cluster: s.Cluster, Machine: s.Machine, Skips: s.DrainSkips(), Timeouts: s.Timeouts(), Now: s.DrainClock()}
-		done.Drain = new(a.Observer.Drainer.Drain(ctx, request))
-		return s, nil
-	case decide.Uncordon:
-		done.Uncordon = a.uncordon(ctx, s)
+		done.Drain = a.drain(ctx, s)
 		return s, nil
 	case decide.DeleteMachine:
 		return a.deleteMachine(ctx, s, next.DeletionCause, ptr.Deref(done.Drain, drain.Report{}))

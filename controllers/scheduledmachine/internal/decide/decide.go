@@ -68,7 +68,7 @@ func forMachine(s state.Snapshot, done Attempts) Step {
 	case state.IsDeleting(sm) && !slices.Contains(sm.Finalizers, v1alpha1.ScheduledMachineFinalizer):
 		return Step{} // The Machine was deleted or orphaned, and only other controllers' finalizers remain.
 	case s.IsOrphaning():
-		return forOrphaning(s, done)
+		return forOrphaning(s)
 	case s.KeepsRestoredHost():
 		// A backup has restored a host without its Machine, and no Machine is due to adopt it. The step only reports the
 		// host, because deleting it would skip the drain.

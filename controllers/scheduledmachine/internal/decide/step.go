@@ -46,8 +46,6 @@ const (
 	Drain
 	// StoreDrain stores the progress of that drain on the Machine.
 	StoreDrain
-	// Uncordon removes the cordon of that drain from the Node of a Machine that is being orphaned.
-	Uncordon
 	// DeleteMachine deletes the Machine. Cluster API then deletes the related objects.
 	DeleteMachine
 	// DeleteChildren deletes bootstrap and infrastructure objects that no Machine will use.
@@ -62,8 +60,8 @@ const (
 type Attempts struct {
 	// Tried holds the actions that the reconcile has tried, and Failed those that it could not complete.
 	Tried, Failed [actionCount]bool
-	// Drain is the result of the attempt to drain the Node, and Uncordon that of the attempt to uncordon it.
-	Drain, Uncordon *drain.Report
+	// Drain is the result of the attempt to drain the Node.
+	Drain *drain.Report
 	// BusyHost explains why an attempt to create an object found that the fixed host is not free.
 	BusyHost string
 }

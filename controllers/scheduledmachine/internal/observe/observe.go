@@ -167,7 +167,7 @@ func (o *Observer) readForMachine(ctx context.Context, s state.Snapshot) state.S
 	}
 
 	// shutdownWhenIdle treats a host without a Node as idle.
-	s.Node.IsMissing = s.SearchesForNode() && o.Drainer.FindsNoNode(machine)
+	s.Node.IsMissing = s.SearchesForNode() && o.Drainer.Nodes.FindsNoNode(machine)
 	s.Node.NeedsDrain = o.mustDrain(s)
 	return s
 }

@@ -111,7 +111,7 @@ func (s Snapshot) IsReclaimed() bool { return schedule.Reclaimed(s.Inputs.Overri
 
 // IsHeld reports whether the only pause is that of `kubectl 5spot pause`, and the Machine can stay.
 func (s Snapshot) IsHeld() bool {
-	onlyHolds := pause.Of(s.ScheduledMachine) != nil && !pause.Freezes(s.Cluster, s.ScheduledMachine)
+	onlyHolds := pause.Of(s.ScheduledMachine) != nil && !pause.Forbids(pause.Upkeep, s.Cluster, s.ScheduledMachine)
 	return onlyHolds && s.Cluster != nil && !IsDeleting(s.ScheduledMachine)
 }
 

@@ -68,7 +68,7 @@ func TestUninstallKnowsEveryCondition(t *testing.T) {
 func TestUninstallKnowsEveryAnnotationAndLabel(t *testing.T) {
 	g := NewWithT(t)
 	keys := declaredValues(g, `\w*(?:Annotation|Label)(?:Prefix)?`)
-	g.Expect(keys).To(ContainElements(autoscalerTaintsRecord, reclaimCordon, reclaimAgentLabel), "marks.go repeats these keys")
+	g.Expect(keys).To(ContainElements(autoscalerTaintsRecord, reclaimAgentLabel), "marks.go repeats these keys")
 
 	onlyRead := []string{
 		"cluster.x-k8s.io/labels-from-machine", "cluster.x-k8s.io/taints-from-machine",

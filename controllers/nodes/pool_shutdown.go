@@ -1,0 +1,117 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"context"
+	"maps"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// Record on the surplus Machines of a pool how many Pods keep their Nodes from being idle.
+// +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=patch
+
+// hasShutdownStep reports whether the scaler has asked for a step in the Machine's annotation, or something must be undone
+// that no owner wants: the drain of an orphaned Machine, or the closing taint of a Node that has a Machine again.
+func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
+	state := scaledown.ShutdownOf(machine)
+	if !machine.DeletionTimestamp.IsZero() { // The Pods that have outlasted a drain can finish while a volume keeps their host.
+		step := conditions.GetReason(machine, clusterv1.MachineDeletingCondition)
+		return state.TimedOut != "" && !state.OutlivedItsPods() && step == clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	}
+	if index.OfScheduledMachine(machine) {
+		return false
+	}
+
+	node := r.peek(machine)
+	hasLeftover := node != nil && (taints.IsLeftBehind(node) || shutdown.HasOwnCordon(node))
+	return state.Stage != "" || isDrainCancelled(machine) || hasLeftover
+}
+
+func isDrainCancelled(machine *clusterv1.Machine) bool {
+	stage := scaledown.ShutdownOf(machine).Stage
+	return !shutdown.DrainOf(machine).Started.IsZero() && stage != scaledown.Draining && stage != scaledown.Removing
+}
+
+// addPoolShutdown declares what the stage in the Machine's annotation asks for.
+func (r *Reconciler) addPoolShutdown(ctx context.Context, in *decide.Input) {
+	state := scaledown.ShutdownOf(in.Machine)
+	in.ScheduleTime, in.ClosingTaint, in.Notices = r.Clock.Now(), v1alpha1.PoolClosingTaint, state.Notices
+	if !in.Machine.DeletionTimestamp.IsZero() {
+		in.Scope, in.CountsWork = decide.NoTaints, true
+		return
+	}
+
+	isCancelled := isDrainCancelled(in.Machine)
+	in.Cordon = r.cordonOf(ctx, in.Cluster, in.Machine, !isCancelled)
+	in.NeedsFreshNode = isCancelled || state.Stage == scaledown.Reopening
+	switch state.Stage {
+	case scaledown.Closing:
+		in.Closing, in.CountsWork = decide.Add, true
+	case scaledown.Counting:
+		in.Closing, in.CountsWork = decide.Keep, true
+	case scaledown.Draining, scaledown.Removing:
+		in.Closing = decide.Keep
+	case scaledown.Notified, scaledown.Reopening:
+	}
+}
+
+// storeShutdown reports the result to the scaler. It removes the annotations of a cancelled shutdown once the Node is open.
+func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result report.Shutdown) error {
+	machine := in.Machine
+	if in.NeedsFreshNode && !in.CountsWork && !r.Nodes.MayHaveNode(machine) {
+		result.Result = workload.Result{Outcome: workload.Done}
+	}
+
+	// Waiting must not clear the problem, because that write would trigger a retry without backoff.
+	if result.Outcome != workload.Done && !isShutdownProblem(in, result.Result) {
+		return nil
+	}
+
+	state := scaledown.ShutdownOf(machine)
+	state.Pods, state.Example, state.Problem = result.Pods, result.Example, result.Message
+	state.Protected = result.Protected && state.Stage == scaledown.Counting
+
+	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
+	if result.Outcome == workload.Done && isDrainCancelled(machine) {
+		shutdown.Drain{}.SetOn(desired)
+	}
+	if result.Outcome == workload.Done && state.Stage == scaledown.Reopening && !capi.IsNodeUnknown(machine) {
+		state.Stage = ""
+	}
+
+	state.SetOn(desired)
+	if maps.Equal(desired.Annotations, machine.Annotations) {
+		return nil
+	}
+	_, err := status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
+	return err
+}

@@ -1,0 +1,107 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package nodes
+
+import (
+	"testing"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+)
+
+// undeclared is a pool that declares no taints.
+func undeclared(o *owned) {
+	o.createPool()
+	o.declare = func(...string) {}
+}
+
+func TestCancelledShutdownLeavesNothingOnTheMachineOfAPool(t *testing.T) {
+	o := newOwned(t, undeclared)
+	for _, stage := range []scaledown.Stage{scaledown.Notified, scaledown.Closing, scaledown.Draining, scaledown.Reopening} {
+		o.enter(stage)
+	}
+
+	o.g.Expect(o.settle()).To(And(HaveField("Spec.Unschedulable", false), HaveField("Spec.Taints", HaveLen(1)), HaveField("Annotations", BeEmpty())))
+	o.g.Expect(o.machine).To(And(HaveField("Annotations", BeEmpty()), HaveField("Status.Conditions", BeEmpty())))
+}
+
+func TestDrainOfAnOrphanedMachineIsCancelled(t *testing.T) {
+	o := newOwned(t, owners["ScheduledMachine"])
+	o.enter(scaledown.Draining)
+	o.g.Expect(o.Client.Delete(t.Context(), o.sm)).To(Succeed())
+	o.edit(o.machine, func() { o.machine.OwnerReferences = nil })
+
+	o.g.Expect(o.settle()).To(And(HaveField("Spec.Unschedulable", false), HaveField("Spec.Taints", HaveLen(2))))
+	o.g.Expect(shutdown.DrainOf(o.machine)).To(BeZero())
+}
+
+func TestNodeThatWasLeftBehindIsReopenedForAMachineWithoutAnOwner(t *testing.T) {
+	o := newOwned(t, func(o *owned) { o.declare = func(...string) {} })
+	o.editNode(taints.CloseLeftBehind)
+	o.g.Expect(fixtures.TaintKeys(o.settle())).To(ConsistOf(adminTaint))
+}
+
+func TestPodsAreCountedOnANodeThatClusterAPIHasNotLinked(t *testing.T) {
+	for name, row := range map[string]struct {
+		node, providerID string
+		want             int32
+	}{
+		"the Node has no provider ID":           {"worker", "", 1},
+		"the Node has just got its provider ID": {"ip-192-0-2-1", "host://2", 1},
+		"the host has not joined":               {"other", "", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: row.node}, Spec: corev1.NodeSpec{ProviderID: row.providerID}}
+			o := newOwned(t, undeclared, node, podOn(row.node, "build"))
+			o.edit(o.machine, func() { o.machine.Spec.ProviderID = row.providerID })
+			o.machine.Status.NodeRef.Name = ""
+			o.g.Expect(o.Client.Status().Update(t.Context(), o.machine)).To(Succeed())
+			o.enter(scaledown.Closing)
+
+			o.clock.SetTime(atHour(19))
+			pods, _, problem := o.work()
+			o.g.Expect(pods).To(HaveValue(Equal(row.want)), problem)
+		})
+	}
+}
+
+func TestHasShutdownStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {
+	const waiting = clusterv1.MachineDeletingWaitingForVolumeDetachReason
+	for name, row := range map[string]struct {
+		state scaledown.Shutdown
+		step  string
+		want  bool
+	}{
+		"Pods may remain":           {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, waiting, true},
+		"the Pods have stopped":     {scaledown.Shutdown{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
+		"the drain ended in time":   {scaledown.Shutdown{}, waiting, false},
+		"the host is being deleted": {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
+	} {
+		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Unix(1, 0))}}
+		machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: row.step}}
+		row.state.Stage = scaledown.Removing
+		row.state.SetOn(&machine.ObjectMeta)
+		NewWithT(t).Expect(new(Reconciler).hasShutdownStep(machine)).To(Equal(row.want), name)
+	}
+}
