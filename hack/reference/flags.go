@@ -34,7 +34,7 @@ var lineBreak = regexp.MustCompile(`\s*\n\s*`)
 // defaultSuffix matches the default value at the end of the description of a flag.
 var defaultSuffix = regexp.MustCompile(` \(default (.*)\)$`)
 
-// libraryFlag matches the names of the flags of Kubernetes' libraries whose descriptions the page shortens.
+// libraryFlag matches the names of the flags of Kubernetes' libraries whose long descriptions the page leaves to the help.
 var libraryFlag = regexp.MustCompile(`^(tls|log-json|log-text)-`)
 
 // flag is a row of the reference.
@@ -50,7 +50,7 @@ func flagsPage() (string, error) {
 	page.WriteString(`# Flags
 
 This page lists the command-line flags of each binary. If you install with clusterctl, set the common manager flags through
-[variables](../operations/configuration.md#clusterctl-variables). The manager's help has the details of the flags for TLS and for log streams.
+[variables](../operations/configuration.md#clusterctl-variables).
 `)
 	for _, program := range []struct{ name, dir string }{
 		{"manager", "."},
@@ -75,8 +75,8 @@ This page lists the command-line flags of each binary. If you install with clust
 	return page.String(), nil
 }
 
-// writeCommandFlags writes one table for all commands of a program, in which commands share the row of an identical flag.
-// doctest.Rows expands such a row to one for each command.
+// writeCommandFlags writes one table for all commands of a program, in which commands share the row of a flag with the
+// same default. doctest.Rows expands such a row to one for each command. The descriptions are left to each command's help.
 func writeCommandFlags(page *strings.Builder, program, dir string, commands []string) error {
 	var all []flag
 	commandsOf := map[flag][]string{}
@@ -86,6 +86,7 @@ func writeCommandFlags(page *strings.Builder, program, dir string, commands []st
 			return err
 		}
 		for _, f := range flags {
+			f.description = ""
 			if commandsOf[f] == nil {
 				all = append(all, f)
 			}
@@ -94,9 +95,10 @@ func writeCommandFlags(page *strings.Builder, program, dir string, commands []st
 	}
 	slices.SortStableFunc(all, func(a, b flag) int { return strings.Compare(a.name, b.name) })
 
-	fmt.Fprintf(page, "\n### Flags of the commands\n\n<!-- table-id: %s COMMAND -->\n\n%s", program, header("Flag", "Default", "Description", "Commands"))
+	fmt.Fprintf(page, "\n### Flags of the commands\n\n`%s COMMAND --help` describes these flags, with examples.\n\n", program)
+	fmt.Fprintf(page, "<!-- table-id: %s COMMAND -->\n\n%s", program, header("Flag", "Default", "Commands"))
 	for _, f := range all {
-		page.WriteString(row(append(f.cells(), strings.Join(commandsOf[f], ", "))...))
+		page.WriteString(row("`--"+f.name+"`", f.value, strings.Join(commandsOf[f], ", ")))
 	}
 	return nil
 }
@@ -117,10 +119,8 @@ func readHelp(dir string, command ...string) (flags []flag, commands []string, e
 			value = "`" + strings.Trim(suffix[1], `"`) + "`"
 			description = strings.TrimSuffix(description, suffix[0])
 		}
-		if name == "help" { // Cobra's description names the command, so no two commands would share the row.
-			description = "Print the help"
-		} else if libraryFlag.MatchString(name) {
-			description, _, _ = strings.Cut(description, ". ")
+		if libraryFlag.MatchString(name) {
+			description = "See `--help`"
 		}
 		flags = append(flags, flag{name, value, sentence(description)})
 	}
