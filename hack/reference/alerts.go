@@ -18,7 +18,6 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -33,11 +32,7 @@ const alertsIntro = "# Alerts\n\n" +
 	"[Monitoring](../monitoring.md#alerts) explains how to load and route these alerts. The dashboard's table Problems omits the prefix `FiveSpot`.\n" +
 	"If it shows the reason `LastWindowFailed`, the alert is `FiveSpotNodeMissing`, except for a Booking.\n\n" +
 	"The delay is the rule's `for`. It comes after any deadline of the problem itself, such as the 20 minutes that a Node has to start.\n" +
-	"Words in capitals stand for the labels and the value of an alert. Most alerts about an object also give the command of the [kubectl plugin](kubectl.md)\n" +
-	"that shows the cause: " + statusCommand + ". Each meaning links to its runbook.\n"
-
-// statusCommand is the command in most descriptions. The page has it only in its introduction.
-const statusCommand = "`kubectl 5spot status -n NAMESPACE --cluster CLUSTER`"
+	"Words in capitals stand for the labels and the value of an alert. Each summary links to its runbook, and the alert's own description has the remedy.\n"
 
 // alertRule is a Prometheus rule. Alert is empty for a recording rule.
 type alertRule struct {
@@ -71,20 +66,18 @@ func alertsTable(path string) (string, error) {
 	}
 
 	var table strings.Builder
-	table.WriteString(header("Alert", "Severity", "Delay", "Meaning and remedy"))
+	table.WriteString(header("Alert", "Severity", "Delay", "Summary"))
 	for _, a := range alerts {
-		summary, summaryErr := withPlaceholders(a.Annotations["summary"], a.Labels)
-		description, descriptionErr := withPlaceholders(a.Annotations["description"], a.Labels)
-		if err := errors.Join(summaryErr, descriptionErr); err != nil {
+		summary, err := withPlaceholders(a.Annotations["summary"], a.Labels)
+		if err != nil {
 			return "", fmt.Errorf("%s: %w", a.Alert, err)
 		}
-		description = strings.Replace(description, "Run "+statusCommand+" to see the cause.", "", 1)
 
 		_, runbook, isInManual := strings.Cut(a.Annotations["runbook_url"], "/docs/")
 		if !isInManual {
 			return "", fmt.Errorf("%s: runbook_url must name a page in docs", a.Alert)
 		}
-		text := strings.Join(strings.Fields("["+summary+"](../"+runbook+") "+description), " ")
+		text := "[" + strings.Join(strings.Fields(summary), " ") + "](../" + runbook + ")"
 		table.WriteString(row("`"+a.Alert+"`", a.Labels["severity"], cmp.Or(a.For, "None"), text))
 	}
 	return table.String(), nil
@@ -117,13 +110,8 @@ func withPlaceholders(annotation string, ruleLabels map[string]string) (string, 
 		labels[name] = cmp.Or(ruleLabels[name], strings.ToUpper(name))
 	}
 
-	type sample struct{ Labels map[string]string }
 	parsed, err := template.New("").Option("missingkey=error").Funcs(template.FuncMap{
-		"humanize":          func(value string) string { return value },
-		"humanizeDuration":  func(string) string { return "DURATION" },
-		"humanizeTimestamp": func(string) string { return "TIME" },
-		"query":             func(string) []sample { return []sample{{labels}} },
-		"sortByLabel":       func(_ string, all []sample) []sample { return all },
+		"humanizeDuration": func(string) string { return "DURATION" },
 	}).Parse(`{{ $labels := . }}{{ $value := "N" }}` + annotation)
 	if err != nil {
 		return "", err
