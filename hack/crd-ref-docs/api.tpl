@@ -17,8 +17,8 @@ It omits the limits of status fields, because only the manager writes them.
   "ScheduledPoolStatus" (list $records "lastMatchedCluster" "knownHosts" "lastStarts" "currentStart")
 }}
 
-{{- /* $common has the fields of every status, which the section "Status of every kind" describes. */}}
-{{- $common := list "conditions" "observedGeneration" "verdict" }}
+{{- /* $common has the status fields that the section "Status of every kind" describes. */}}
+{{- $common := list "conditions" "observedGeneration" "verdict" "nextActivation" "nextCleanup" }}
 
 {{- /* $plain has the enums that need no section, because the description of their field explains the values. */}}
 {{- $plain := list "DayOffPolicy" "DeletionPolicy" "DisabledPolicy" "Severity" "TaintEffect" "VersionSkewPolicy" }}
@@ -61,6 +61,7 @@ Each `status` has these fields, besides those in its own section. A Booking has 
 | `conditions` | Condition array | [Conditions and Events](conditions.md) lists the types and reasons for each kind. |
 | `observedGeneration` | integer | The `metadata.generation` that this status describes. It is -1 until the manager first reconciles the object. |
 | `verdict` | [Verdict](#verdict) | The most important fact about the object, or any of its pools or Clusters. The [severity](kubectl.md#severities) of a Booking is at most Warning, because the pools report their own problems. |
+| `nextActivation`, `nextCleanup` | Time | The next times at which the schedule becomes active and inactive. Only kinds with a schedule have them. |
 {{ range $type := $types }}{{ $anchor := printf "(#%s)" (lower .Name) }}
 {{- /* A type that no row has is only inlined, or belongs to a field that a sentence names. */}}
 {{- if and (or .GVK (hasKey $linked $anchor)) (not (has .Name $plain)) (or (get $rows .Name) (get $names .Name) .EnumValues) }}
@@ -110,7 +111,7 @@ Each `status` has these fields, besides those in its own section. A Booking has 
 {{- $rules := list -}}
 {{- if and .Default (not (regexMatch `(?i)default` .Doc)) }}{{ $rules = append $rules (print "Default: " (markdownRenderDefault .Default)) }}{{ end -}}
 {{- range .Validation }}{{ if and (not (contains "XValidation" .)) (not (hasPrefix "Optional" .)) }}{{ $rules = append $rules (. | trimSuffix " {}" | trimSuffix ":") }}{{ end }}{{ end -}}
-{{- /* No date, time or duration reaches this length, which only bounds the cost of the CEL rules. */ -}}
+{{- /* No valid date, time, day or duration reaches these lengths. */ -}}
 {{- $rules = without $rules "MaxLength: 32" "items:MaxLength: 32" "items:MaxLength: 16" -}}
 {{- $text := regexReplaceAll `Max(Length|Items): (\d+), Min(?:Length|Items): (\d+)` (join ", " $rules) "$1: $3-$2" -}}
 {{- with regexReplaceAll `Maximum: (\d+), Minimum: (\d+)` $text "Range: $2-$1" }} *{{ . }}.*{{ end -}}

@@ -39,7 +39,8 @@ var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)
 var sectionHeading = regexp.MustCompile(`^#+ (.*)`)
 
 // aboutMessage matches a sentence that only says that the message has the details, which the introduction says of all.
-var aboutMessage = regexp.MustCompile(` The message (contains|quotes|gives|has) the (error|cause|reason|remedy)\.`)
+// A sentence about specific details matches only at the end of a description, because a later sentence can refer to it.
+var aboutMessage = regexp.MustCompile(` The message ((contains|quotes|gives|has) the (error|cause|reason|remedy)\.|(describes|explains|lists|names) [\w ]+\.$)`)
 
 // constant is a condition type, a condition reason or an Event reason. Its name is qualified with the
 // package name, unless it is declared in v1alpha1.

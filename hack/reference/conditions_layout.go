@@ -188,8 +188,8 @@ var conditionSections = []section{{
 	add:  []string{"ClustersSelectedReason", "InvalidSelectorReason", "ClusterTakenReason"},
 }, {
 	text: "### RolledOut\n\n" +
-		"After 10 minutes, a rollout stops waiting for a single Node of a Cluster, or for up to 10% of its Nodes. At least half of the Nodes must\n" +
-		"have a Ready, updated agent. Uninstalls come last, so a Cluster keeps Aether if you select it again before its uninstall starts.",
+		"A rollout [stops waiting for a few Nodes](api.md#rollout) only if at least half of the Cluster's Nodes have a Ready, updated agent.\n" +
+		"Uninstalls come last, so a Cluster keeps Aether if you select it again before its uninstall starts.",
 	id:  "Reasons of an AetherAddon's conditions",
 	add: []string{"RolledOutReason", "RollingOutReason", "WaitingForClustersReason", "InvalidPatchesReason", "WriteFailedReason"},
 }, {

@@ -97,6 +97,8 @@ func writeMarkers(page *strings.Builder) error {
 			return err
 		}
 	}
+	// Each controller names its own Events, which the reference of conditions lists already.
+	permissions["events"] = permission{verbs: permissions["events"].verbs, purposes: []string{"Emit the manager's [Events](conditions.md)."}}
 	writePermissions(page, permissions)
 	return nil
 }
