@@ -95,7 +95,7 @@ func writeCommandFlags(page *strings.Builder, program, dir string, commands []st
 	}
 	slices.SortStableFunc(all, func(a, b flag) int { return strings.Compare(a.name, b.name) })
 
-	fmt.Fprintf(page, "\n### Flags of the commands\n\n`%s COMMAND --help` describes these flags, with examples.\n\n", program)
+	fmt.Fprintf(page, "\n### Flags of the commands\n\nIn the [plugin](kubectl.md), `%s COMMAND --help` describes these flags.\n\n", program)
 	fmt.Fprintf(page, "<!-- table-id: %s COMMAND -->\n\n%s", program, header("Flag", "Default", "Commands"))
 	for _, f := range all {
 		page.WriteString(row("`--"+f.name+"`", f.value, strings.Join(commandsOf[f], ", ")))
