@@ -144,13 +144,13 @@ func describeShutdowns(pairs []*pair) (lines []string) {
 
 		node := expectations.Get(ctx, workload.Client, expectations.NewNode(m.Name))(Default)
 		Expect(m.Annotations).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation), m.Name)
-		lines = append(lines, fmt.Sprintf("%s %s: notices %v, shutdown since %q, deleted at %v",
-			m.Name, m.UID, noticesOf(node), m.Annotations[v1alpha1.ShutdownSinceAnnotation], m.DeletionTimestamp))
+		lines = append(lines, fmt.Sprintf("%s %s: taints %v, cordoned %t, shutdown since %q, deleted at %v",
+			m.Name, m.UID, environment.TaintTexts(node), node.Spec.Unschedulable, m.Annotations[v1alpha1.ShutdownSinceAnnotation], m.DeletionTimestamp))
 	}
 	return lines
 }
 
-var _ = It("An upgrade and a rollback during a notice, a grace period and a drain remove no Machine early", func() {
+var _ = It("An upgrade and a rollback during a notice, a grace period and a drain remove no Machine early, and change no taint or cordon", func() {
 	start(environment.Options{})
 	var pairs []*pair
 	expectUnchangedBy := func(startManager func()) {
