@@ -68,9 +68,11 @@ func newFlagSet() *pflag.FlagSet {
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
 	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
 	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet, machine-cost and pool-cost in this directory")
-	flags.BoolVar(&singleSize, "single-size", false, "Run fleet, machine-cost, pool-cost, plugin and plugin-offline only at their full size, and not also at a tenth")
+	flags.BoolVar(&singleSize, "single-size", false, "Run first-pod, closing, fleet, machine-cost, pool-cost, plugin and plugin-offline only at their full size")
 	flags.DurationSliceVar(&hostStarts, "host-start", []time.Duration{0, 2 * time.Minute}, "Run machine-cost once for each of these times that a host needs to start")
 	flags.BoolVar(&skipRest, "skip-rest", false, "Measure only the window in machine-cost, and not the rest of the day")
+	flags.IntVar(&otherPods, "other-pods", 0, "Add this many unrelated Pods to the workload cluster of first-pod and closing")
+	flags.DurationVar(&workloadDelay, "workload-delay", 0, "Delay each request of both managers to the workload cluster of first-pod and closing")
 	flags.Usage = func() {
 		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their results. Benchmarks with real nodes need root.
 

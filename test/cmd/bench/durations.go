@@ -30,6 +30,16 @@ func (d durations) median() time.Duration {
 	return sorted[len(sorted)/2]
 }
 
+// p95 returns the 95th percentile by the nearest rank, which is the maximum for fewer than 20 results.
+func (d durations) p95() time.Duration {
+	sorted := slices.Sorted(slices.Values(d))
+	return sorted[len(sorted)-1-len(sorted)/20]
+}
+
+func (d durations) describe() string {
+	return fmt.Sprintf("median %s, 95th percentile %s", formatDuration(d.median()), formatDuration(d.p95()))
+}
+
 // medianRow returns a row with the median as its result, and the count and range as its sample.
 func (d durations) medianRow(measurement string) row {
 	return row{measurement, formatDuration(d.median()), fmt.Sprintf("Median of %d; %s to %s", len(d), formatDuration(slices.Min(d)), formatDuration(slices.Max(d)))}

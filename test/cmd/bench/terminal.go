@@ -93,9 +93,7 @@ func (t *terminal) connect(ctx context.Context, env *environment.Environment) (d
 			c.requests++
 			c.tripOf[r.Context()] = c.trips + 1
 		})
-		delayed := make(chan struct{})
-		time.AfterFunc(requestDelay, func() { close(delayed) })
-		return fault.Hold(delayed)
+		return holdFor(requestDelay)
 	})
 	proxy.OnResponse(func(r *http.Request, _ int) fault.Action {
 		t.update(func(c *commandCost) { c.trips = max(c.trips, c.tripOf[r.Context()]) })
