@@ -37,6 +37,17 @@ func TestPoolRunsUntilTheLastBookingEnds(t *testing.T) {
 	expectSizes(t, s, "18:00:00 0", "19:00:00 3", "23:00:00 0", "08:00:00 3")
 }
 
+func TestBookingWakesAPoolWithoutTheSizeOfAScheduleThatWasJustDeleted(t *testing.T) {
+	s := settled(1, Size{}, spec{hours: inTheEvening, outside: exactly(1), drain: drainTimeout})
+	s.waitUntil("18:07:00")
+	s.apply(write{1, sized(byDay, exactly(3)).withGrace(4 * time.Hour)})
+	s.waitUntil("21:59:58")
+	s.apply(write{1, gone})
+	s.book(0, 0, time.Hour)
+	s.waitUntil("22:30:00")
+	expectSizes(t, s)
+}
+
 func TestEndOfABookingHasTheDrainTimeoutOfTheBookedScheduleAfterARestore(t *testing.T) {
 	s := settled(1, Size{}, sized(inTheEvening, exactly(4)), spec{hours: byDay, inside: exactly(1), outside: exactly(1)})
 	s.scale(3)

@@ -53,7 +53,10 @@ func (s State) savedReplicas() int32 {
 	}
 }
 
-func (s State) growsNext() bool { return s.seen.Next.Min > s.Applied.Size.Min }
+// growsNext reports whether the stored next transition raises a scheduled size. A pool that has its own size has none.
+func (s State) growsNext() bool {
+	return s.Applied.Mode == Sized && s.seen.Next.Min > s.Applied.Size.Min
+}
 
 func (s State) withinOwnMaximum(replicas int32) int32 {
 	bounds, hasBounds := s.ownBounds().Size()

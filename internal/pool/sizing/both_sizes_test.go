@@ -78,3 +78,12 @@ func TestDecideForgetsTheSizeOfAnOnDemandScheduleInTheNextRegularWindow(t *testi
 	decide(tomorrow(8, 0), schedule.Off)
 	g.Expect(replicasAfterRemoval(s, tomorrow(9, 0))).To(BeEquivalentTo(10))
 }
+
+func TestOwnSizeOfAnAwakePoolIgnoresTheNextSizeOfADeletedSchedule(t *testing.T) {
+	awake := State{
+		Replicas: 1,
+		Applied:  Applied{Mode: Awake},
+		seen:     seen{Precedence: bothSizes, Next: nextTransition{Min: 3, Max: 3}}, // These stay until the deletion has settled.
+	}
+	NewWithT(t).Expect(awake.ownSize().Replicas).To(BeEquivalentTo(1))
+}
