@@ -43,6 +43,9 @@ const (
 	// HostNotDeletedReason: a host that should be deleted still exists 20 minutes after its drain and volume
 	// detach timeouts. A wait without a limit counts as 0. The message describes what blocks the deletion.
 	HostNotDeletedReason = "HostNotDeleted"
+	// DrainBlockedReason: an eviction was refused, usually by a disruption budget, and the host is not overdue yet. The
+	// message names the Pod. This is no warning. A pool has this reason only in its verdict.
+	DrainBlockedReason = "DrainBlocked"
 	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
 	// cause. This is a warning, and lasts until a Node is usable again.
 	LastWindowFailedReason = "LastWindowFailed"

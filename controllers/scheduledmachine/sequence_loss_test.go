@@ -277,7 +277,7 @@ func TestDrainWithoutATimeoutKeepsItsHostAndReportsIt(t *testing.T) {
 			runLossExample(t, name+" with the timeout "+timeout, kind, func(g Gomega, w *world) {
 				edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = timeout })
 				w.budgetBlocks = true
-				g.Expect(w.verdictAfter(109 * time.Minute)).To(HavePrefix("Progressing/ShuttingDown"))
+				g.Expect(w.verdictAfter(109 * time.Minute)).To(MatchRegexp("(?s)^Progressing/DrainBlocked: .*Pod jobs/build"))
 				g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("(?s)^Problem/HostNotDeleted: .*Pod jobs/build.*--drain-timeout"))
 				g.Expect(get[corev1.Pod](w.workload)).To(HaveField("DeletionTimestamp", BeNil()))
 

@@ -48,7 +48,7 @@ var conditionSections = []section{{
 		"`Ready` has the reason of that condition. Otherwise it has one of these reasons.",
 	id:    "Reasons of MachineReady",
 	block: "MachineStartingReason",
-	add:   []string{"WaitingForShutdownGraceReason", "NodeMissingReason", "HostNotDeletedReason"},
+	add:   []string{"WaitingForShutdownGraceReason", "DrainBlockedReason", "NodeMissingReason", "HostNotDeletedReason"},
 }, {
 	text:  "### ScheduleActive",
 	id:    "Reasons of ScheduleActive and ScheduleValid",

@@ -135,7 +135,8 @@ func JudgeReady(ready metav1.Condition, measured *v1alpha1.Outcome, now time.Tim
 	lostNode := measured != nil && measured.NodeLost && ready.Reason != v1alpha1.NodeCordonedReason
 	// An early start extends the deadline for Nodes, but not the time in which the manager must act.
 	starting := outcome.IsStarting(measured) && ready.Reason != v1alpha1.PoolScalingPendingReason
-	isRemovingHost := ready.Reason == v1alpha1.MachineDeletingReason && ptr.Deref(measured, v1alpha1.Outcome{}).UnwantedHosts != nil
+	isDeleting := ready.Reason == v1alpha1.MachineDeletingReason || ready.Reason == v1alpha1.DrainBlockedReason
+	isRemovingHost := isDeleting && ptr.Deref(measured, v1alpha1.Outcome{}).UnwantedHosts != nil
 	hasOwnDeadline := starting || isRemovingHost
 	inTime := hasOwnDeadline || rule.Delay == 0 || now.Sub(ready.LastTransitionTime.Time) < rule.Delay
 	isTolerated := rule.Health == Warning || (rule.Health == Progressing && inTime)

@@ -68,7 +68,7 @@ var Reasons = []struct {
 		"Deleting", "GracePeriod", "Removing", "RemovingTaint", "Settling", "StartupTaint", "Syncing", "WaitingForTaints",
 	}},
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline, Frequent: true}, []string{
-		"ClustersNotReady", "ScalingDown", "ScalingPending", "ScalingUp", "ShuttingDown", "Starting", "TaintsNotObserved",
+		"ClustersNotReady", "DrainBlocked", "ScalingDown", "ScalingPending", "ScalingUp", "ShuttingDown", "Starting", "TaintsNotObserved",
 	}},
 	{Rule{Health: Progressing, Delay: GatedLimit}, []string{"Gated"}},
 	{Rule{Health: Progressing, Elsewhere: true}, []string{

@@ -37,7 +37,11 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 		limit := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{})
 		progress.Surplus++
 		progress.DeletionTimeout = max(progress.DeletionTimeout, scaledown.DeletionTimeout(limit, m))
-		progress.DrainIsRefused = progress.DrainIsRefused || state.Attempt.IsRefused && limit.TimeoutOf(m) == 0
+		if state.Attempt.IsRefused {
+			progress.RefusedDrain = cmp.Or(progress.RefusedDrain, describeManagersDrain(m, state.Attempt))
+			progress.RefusalIsUnlimited = progress.RefusalIsUnlimited || limit.TimeoutOf(m) == 0
+		}
+
 		isLongest := progress.DeletingSince.IsZero() || !started.IsZero() && started.Before(progress.DeletingSince)
 		if isLongest {
 			progress.DeletingSince = started

@@ -78,8 +78,10 @@ type Progress struct {
 	DeletionTimeout time.Duration
 	// DrainIsUnlimited is true if Removal describes a drain that no timeout will end.
 	DrainIsUnlimited bool
-	// DrainIsRefused is true if an eviction has been refused in such a drain of the manager.
-	DrainIsRefused bool
+	// RefusedDrain describes the first drain of a surplus host in which an eviction has been refused, or is empty.
+	RefusedDrain string
+	// RefusalIsUnlimited is true if no timeout will end one of these drains.
+	RefusalIsUnlimited bool
 	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
 	RecheckAfter time.Duration
 
@@ -166,10 +168,12 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 			progress.nodeNames = append(progress.nodeNames, node.Name)
 		}
 	}
+
+	progress.RefusedDrain = BlockedDrain(removed)
 	if progress.Surplus > 0 {
-		progress.Removal = cmp.Or(BlockedDrain(removed), deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
+		progress.Removal = cmp.Or(progress.RefusedDrain, deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
-	progress.DrainIsUnlimited = deletionTimeout == 0 && BlockedDrain(removed) != ""
+	progress.DrainIsUnlimited = deletionTimeout == 0 && progress.RefusedDrain != ""
 	progress.addManagersDrains(machines)
 	if progress.ReadyNodes < kept {
 		if err := progress.findShortfall(ctx, c, p, machines); err != nil {

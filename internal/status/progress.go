@@ -129,6 +129,7 @@ func (c *Combiner) Forget(key client.ObjectKey) {
 func longestDelay(before, updated Object) time.Duration {
 	reason := conditions.GetReason(updated, v1alpha1.ReadyCondition)
 	sm, isMachine := updated.(*v1alpha1.ScheduledMachine)
+	isShutdown := reason == v1alpha1.WaitingForShutdownGraceReason || reason == v1alpha1.DrainBlockedReason
 	switch {
 	case changesOnlyPoolMessages(before, updated) || (isMachine && changesOnlyWhyNodeIsMissing(before.(*v1alpha1.ScheduledMachine), sm)):
 		return progressDelay
@@ -137,7 +138,7 @@ func longestDelay(before, updated Object) time.Duration {
 	case slices.EqualFunc(before.GetConditions(), updated.GetConditions(), haveSameResult) &&
 		(!isMachine || sm.Status.Phase == before.(*v1alpha1.ScheduledMachine).Status.Phase):
 		return progressDelay
-	case isMachine && reason != v1alpha1.WaitingForShutdownGraceReason && reason != conditions.GetReason(before, v1alpha1.ReadyCondition):
+	case isMachine && !isShutdown && reason != conditions.GetReason(before, v1alpha1.ReadyCondition):
 		return startDelay
 	}
 	return 0

@@ -128,7 +128,7 @@ func TestLossOfAPodToTheDrainTimeoutIsAWarningUntilTheNextStart(t *testing.T) {
 			s := settled(3, Size{}, spec{hours: byDay, inside: exactly(3), outside: exactly(outside), drain: drainTimeout})
 			s.do("block drains").drainsBlocked = true
 			expectVerdictAt(t, s, "07:00:00", "Warning/DrainTimedOut")
-			expectVerdictAt(t, s, "18:05:00", "Progressing/ScalingDown")
+			expectVerdictAt(t, s, "18:05:00", "Progressing/DrainBlocked")
 			s.do("allow drains").drainsBlocked = false
 			expectVerdictAt(t, s, "19:00:00", isOK)
 		})

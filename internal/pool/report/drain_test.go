@@ -94,3 +94,20 @@ func TestStatusDoesNotCountANodeThatIsBeingDrainedForAMissingOne(t *testing.T) {
 	f.now = f.now.Add(time.Hour)
 	f.g.Expect(f.update()).To(HavePrefix("False/NodeMissing"))
 }
+
+func TestVerdictNamesTheBlockedDrainFromTheFirstRefusal(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{Message: "Pod team/web is stopping"}}.SetOn(&f.machines[0].ObjectMeta)
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.PoolScalingDownReason))
+
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
+	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(
+		HaveField("Severity", v1alpha1.SeverityProgressing),
+		HaveField("Reason", v1alpha1.DrainBlockedReason),
+		HaveField("Message", MatchRegexp("--drain-timeout.*Machine office-1: Pod team/db")),
+	))
+	f.g.Expect(f.warnings).To(BeEmpty())
+}

@@ -87,6 +87,7 @@ type chart struct {
 func (r *Report) HTML(w io.Writer) error {
 	p := page{Report: r, Days: r.days(), Total: r.chart(Item{week: r.totalSteps()})}
 	p.addSection("Needs attention", r.Attention())
+	p.addSection("Blocked drains", r.blockedDrains())
 	p.addSection("Waiting for a provider", r.waiting())
 	for i, item := range r.Items {
 		if i == 0 || item.clusterKey() != r.Items[i-1].clusterKey() {

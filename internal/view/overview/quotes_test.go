@@ -71,6 +71,24 @@ func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
 	}
 }
 
+func TestReportNamesThePodThatBlocksADrainBeforeTheDeadline(t *testing.T) {
+	g := NewWithT(t)
+	f := fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 18, 10, 0, 0, time.UTC)}
+	f.Cluster("dev")
+	sm := f.Machine("dev", "batch", fleetfixture.Weekdays("08:00", "18:00"), false)
+	sm.Status.Conditions = f.Ready(metav1.ConditionTrue, v1alpha1.DrainBlockedReason, "Pod jobs/build: cannot evict pod")
+	report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
+	g.Expect(err).NotTo(HaveOccurred())
+
+	var text, page strings.Builder
+	g.Expect(report.Text(&text, TextOptions{})).To(Succeed())
+	g.Expect(report.HTML(&page)).To(Succeed())
+	for _, output := range []string{text.String(), page.String()} {
+		g.Expect(output).To(MatchRegexp("(?s)Blocked drains.*sm/batch: Pod jobs/build: cannot evict pod.*DrainBlocked"))
+	}
+	g.Expect(report.Healthy).To(BeTrue())
+}
+
 func TestItemDescribesAListAsSentences(t *testing.T) {
 	var item Item
 	item.Message = "Drain not completed yet:\n* Pod jobs/build: cannot evict pod"

@@ -234,7 +234,8 @@ func (r *Report) Text(w io.Writer, options TextOptions) error {
 func (r *Report) writeProblems(out io.Writer, options TextOptions) {
 	writeSection(out, "Needs attention", r.Attention())
 	if !options.Wide {
-		r.writeWaiting(out)
+		writeWaiting(out, "Blocked drains", r.blockedDrains())
+		writeWaiting(out, "Waiting for a provider", r.waiting())
 	}
 }
 

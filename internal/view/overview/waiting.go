@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"io"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
@@ -38,11 +39,20 @@ func (r *Report) waiting() (lines []Line) {
 	return lines
 }
 
-func (r *Report) writeWaiting(out io.Writer) {
-	lines := r.waiting()
+// blockedDrains describes the drains that are still in time, but in which an eviction was refused.
+func (r *Report) blockedDrains() (lines []Line) {
+	for _, i := range r.Items {
+		if i.Health == health.Progressing && i.Reason == v1alpha1.DrainBlockedReason {
+			lines = append(lines, Line{i.Health, describe(i)})
+		}
+	}
+	return lines
+}
+
+func writeWaiting(out io.Writer, title string, lines []Line) {
 	if len(lines) > maxWaiting {
 		more := fmt.Sprintf("And %d more. For all messages, add -o wide.", len(lines)-maxWaiting)
 		lines = append(lines[:maxWaiting], Line{Text: more})
 	}
-	writeSection(out, "Waiting for a provider", lines)
+	writeSection(out, title, lines)
 }

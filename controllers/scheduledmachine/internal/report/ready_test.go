@@ -68,6 +68,9 @@ func TestReadyAndKstatus(t *testing.T) {
 			conditions.Set(s.ScheduledMachine, newCondition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, reason, ""))
 		}
 	}
+	refused := func(s *Input) {
+		conditions.Set(s.Machine, newCondition(clusterv1.MachineDeletingCondition, metav1.ConditionTrue, "DrainingNode", "* Pod jobs/build: cannot evict pod"))
+	}
 	editSpec := func(s *Input) { s.ScheduledMachine.Generation++ }
 	closed := func(s *Input) { s.Want, s.Reason = schedule.Off, v1alpha1.OutOfWindowReason }
 	deleting := func(since time.Duration) func(*Input) {
@@ -120,6 +123,14 @@ func TestReadyAndKstatus(t *testing.T) {
 			s.Result.Step.RequeueAt = s.Now.Add(time.Hour)
 		}}, "True/ShuttingDown", kstatus.CurrentStatus, 0},
 		{"the Machine is terminating", []func(*Input){deleting(0)}, "True/ShuttingDown", kstatus.CurrentStatus, drains + starts},
+		{"an eviction is refused", []func(*Input){deleting(0), refused}, "True/DrainBlocked", kstatus.CurrentStatus, drains + starts},
+		{"an eviction is refused until the deadline", []func(*Input){deleting(drains + starts), refused}, "False/HostNotDeleted", kstatus.FailedStatus, 0},
+		{"the attempt after a refusal is postponed", []func(*Input){closed, withMachine(time.Hour, metav1.ConditionTrue), func(s *Input) {
+			conditions.Set(s.ScheduledMachine, newCondition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.DrainBlockedReason, ""))
+			conditions.Set(s.ScheduledMachine, newCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.WaitingForShutdownGraceReason, ""))
+			s.Result.Step = decide.WaitFor(v1alpha1.WaitingForShutdownGraceReason, "Waiting to delete Machine worker")
+			s.Result.Step.KeepsCondition = true
+		}}, "True/DrainBlocked", kstatus.CurrentStatus, 0},
 		{"the deletion is overdue", []func(*Input){deleting(drains + starts)}, "False/HostNotDeleted", kstatus.FailedStatus, 0},
 		{"the window is closed", []func(*Input){closed}, "True/OutOfWindow", kstatus.CurrentStatus, 0},
 
