@@ -174,6 +174,7 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 		progress.Removal = cmp.Or(progress.RefusedDrain, deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
 	progress.DrainIsUnlimited = deletionTimeout == 0 && progress.RefusedDrain != ""
+	progress.RefusalIsUnlimited = progress.DrainIsUnlimited
 	progress.addManagersDrains(machines)
 	if progress.ReadyNodes < kept {
 		if err := progress.findShortfall(ctx, c, p, machines); err != nil {

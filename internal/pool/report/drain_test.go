@@ -111,3 +111,12 @@ func TestVerdictNamesTheBlockedDrainFromTheFirstRefusal(t *testing.T) {
 	))
 	f.g.Expect(f.warnings).To(BeEmpty())
 }
+
+func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening
+	f.apply("0", 0)
+	f.blockDrain(f.machines[0])
+	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*default/db"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.DrainBlockedReason))
+}
