@@ -165,6 +165,31 @@ func TestGoalOfAStopOfADisabledPoolIsReachedOnlyAtItsSize(t *testing.T) {
 	}
 }
 
+func TestGoalOfAStartOfAPoolIgnoresAHostThatIsStillBeingDeleted(t *testing.T) {
+	started := goal{on: true, overridden: true, replicaLimit: 3}
+	for name, row := range map[string]struct {
+		reason   string
+		replicas int32
+		missing  *v1alpha1.Deviation
+		want     bool
+	}{
+		"the deletion is in time":    {v1alpha1.PoolScalingDownReason, 3, nil, true},
+		"the deletion is overdue":    {v1alpha1.HostNotDeletedReason, 3, nil, true},
+		"a Node is missing":          {v1alpha1.HostNotDeletedReason, 3, &v1alpha1.Deviation{Count: 1}, false},
+		"the pool has yet to shrink": {v1alpha1.PoolScalingDownReason, 5, nil, false},
+	} {
+		sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{
+			Pools: new(int32(1)), DesiredReplicas: &row.replicas, ReadyNodes: &row.replicas,
+			Outcome: &v1alpha1.Outcome{WantedNodes: 3, MissingNodes: row.missing, UnwantedHosts: &v1alpha1.Deviation{Count: 1}},
+			Conditions: []metav1.Condition{
+				{Type: v1alpha1.ReadyCondition, Reason: row.reason},
+				{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionTrue},
+			},
+		}}
+		NewWithT(t).Expect(started.reached(sp)).To(Equal(row.want), name)
+	}
+}
+
 func TestWaitForGoalsReportsEachGoalAfterTimeout(t *testing.T) {
 	plugintest.LogIn(t, plugintest.ServeBatchWorker(t))
 	ref := selection.Ref{Kind: kinds.ScheduledMachine, Namespace: "default", Name: "batch-worker"}
