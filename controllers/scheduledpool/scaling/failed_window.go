@@ -33,7 +33,7 @@ func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed,
 	c := o.Failure(d, time.Now())
 	hasFailed := c != nil
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
-	isStored := hasFailed && stored != nil && c.Status == stored.Status
+	isStored := hasFailed && stored != nil && c.Status == stored.Status && c.Message == stored.Message
 	if c == stored || isStored {
 		return true
 	}

@@ -120,3 +120,15 @@ func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t 
 	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*default/db"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.DrainBlockedReason))
 }
+
+func TestStatusFollowsTheMessageOfARecordedLoss(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	for _, message := range []string{"Machine a lost Pods", "Machines a and b lost Pods"} {
+		conditions.Set(f.md, metav1.Condition{
+			Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason, LastTransitionTime: metav1.NewTime(evening), Message: message,
+		})
+		f.update()
+		f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Message).To(Equal(message))
+	}
+}

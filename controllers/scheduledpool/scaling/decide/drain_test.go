@@ -17,6 +17,7 @@ limitations under the License.
 package decide_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -127,6 +128,32 @@ func TestEditedTimeoutReachesTheManagersDrainAndItsLossFailsTheWindow(t *testing
 	f.Step()
 	o := f.Observe()
 	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("team/db"))))
+}
+
+func TestFailureNamesEachMachineThatLosesPods(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(0)
+	f.Settle()
+	reportAttempt(f, 0, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	lose := func(indexes ...int) string {
+		for _, i := range indexes {
+			report := "The drain of Machine " + f.Machines[i].Name + " timed out. " + strings.Repeat("team/db, ", 200)
+			reportAttempt(f, i, scaledown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: report})
+		}
+		f.Step()
+
+		o := f.Observe()
+		step := decide.Next(o, f.Now)
+		failure := o.Failure(step, f.Now)
+		conditions.Set(f.MD, *failure)
+		g.Expect(f.Observe().Failure(step, f.Now).Message).To(Equal(failure.Message), "a retry adds nothing")
+		g.Expect(len(failure.Message)).To(BeNumerically("<", 950), "a verdict has room for the message")
+		f.Settle()
+		return failure.Message
+	}
+
+	g.Expect(lose(1, 2)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Other Machines with losses .*: c$`))
+	f.Machines = f.Machines[:1]
+	g.Expect(lose(0)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Other Machines with losses .*: c, a$`))
 }
 
 func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.T) {

@@ -19,6 +19,7 @@ package decide
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -39,8 +40,60 @@ import (
 // is the only evidence. The status reports it as a failed window.
 
 // Failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
-// that is a timed-out drain, which must not hide a failure that needs a person.
+// that is a timed-out drain, which must not hide a failure that needs a person. The loss of a drain also names the other
+// Machines that have lost Pods or volumes.
 func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
+	c := o.firstFailure(d, realNow)
+	isLoss := c != nil && c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.NodeMissingReason
+	if !isLoss || d.IsFrozen() {
+		return c
+	}
+
+	c = c.DeepCopy()
+	c.Message = withOtherLosses(c.Message, o.machinesWithLosses(d, realNow))
+	return c
+}
+
+// machinesWithLosses returns the sorted names of the Machines that are being removed with Pods or attached volumes.
+func (o *Observed) machinesWithLosses(d Step, realNow time.Time) (names []string) {
+	for _, m := range o.membersWithLosses(d) {
+		names = append(names, m.Machine.Name)
+	}
+
+	for _, m := range o.Current.ScaledAway(o.Machines) {
+		limit := o.DrainLimit(d, m)
+		failed := windowFailed(limit.Policy().Judge(m, limit.RemainsOf(m, realNow)).Failure)
+		if failed != nil && !o.hasEnded(failed) {
+			names = append(names, m.Name)
+		}
+	}
+
+	slices.Sort(names)
+	return names
+}
+
+// withOtherLosses adds the Machines that a message does not name yet to a list at its end. The list replaces up to half
+// of the first loss's details, so that a verdict does not cut it.
+func withOtherLosses(message string, machines []string) string {
+	const heading, listEnd = " Other Machines with losses (see the pool's Events): ", 900
+
+	first, list, _ := strings.Cut(message, heading)
+	others := strings.Fields(strings.ReplaceAll(list, ",", ""))
+	known := len(others)
+	for _, name := range machines {
+		if !strings.Contains(first, "Machine "+name+" ") && !slices.Contains(others, name) {
+			others = append(others, name)
+		}
+	}
+	if len(others) == known || strings.HasSuffix(list, "…") {
+		return message
+	}
+
+	list = status.Shorten(heading+strings.Join(others, ", "), listEnd/2)
+	return status.Shorten(first, listEnd-len(list)) + list
+}
+
+func (o *Observed) firstFailure(d Step, realNow time.Time) *metav1.Condition {
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
 	isPending := stored != nil && stored.Status == metav1.ConditionUnknown
 	switch {
@@ -185,14 +238,7 @@ func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
 // LossesOfScaleDown returns what a step loses by lowering the replicas, because the manager's drain has timed out. Lost
 // volumes come first.
 func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
-	if d.Replicas >= o.Current.Replicas {
-		return nil
-	}
-
-	for _, m := range o.Members() {
-		if m.Stage != scaledown.Removing || m.Attempt.LossReason == "" {
-			continue
-		}
+	for _, m := range o.membersWithLosses(d) {
 		position := len(losses)
 		if m.Attempt.LossReason == v1alpha1.VolumeDetachTimedOutReason {
 			position = 0
@@ -200,4 +246,11 @@ func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
 		losses = slices.Insert(losses, position, status.NewProblem(m.Attempt.LossReason, m.Attempt.Message))
 	}
 	return losses
+}
+
+func (o *Observed) membersWithLosses(d Step) []Member {
+	if d.Replicas >= o.Current.Replicas {
+		return nil
+	}
+	return slices.DeleteFunc(o.Members(), func(m Member) bool { return m.Stage != scaledown.Removing || m.Attempt.LossReason == "" })
 }
