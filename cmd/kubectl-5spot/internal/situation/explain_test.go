@@ -281,3 +281,15 @@ func TestMachineShowsWhenTheHostLastRan(t *testing.T) {
 	sm.Status.LastFailedWindow = &v1alpha1.FailedWindow{Message: "no route to host"}
 	g.Expect(Machine(Situation{ScheduledMachine: sm}).Because).NotTo(ContainElement(lastRun))
 }
+
+func TestForeignIsFalseForTheMachineOfAForegroundDeletion(t *testing.T) {
+	g := NewWithT(t)
+	s := Situation{ScheduledMachine: scheduled(), Machine: machine()}
+	s.Machine.OwnerReferences = nil
+	s.ScheduledMachine.DeletionTimestamp = new(metav1.Now())
+	s.Machine.Labels = nil
+	g.Expect(s.Foreign()).To(BeTrue())
+
+	s.Machine.Labels = map[string]string{v1alpha1.ScheduledMachineLabel: s.ScheduledMachine.Name}
+	g.Expect(s.Foreign()).To(BeFalse())
+}

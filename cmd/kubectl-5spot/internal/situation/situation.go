@@ -28,6 +28,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/cluster-api/util/labels/format"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -69,7 +70,14 @@ func (s Situation) isInPool() bool { return s.Pool != nil && s.ScheduledMachine 
 // Foreign reports whether a Machine has the ScheduledMachine's name but is not owned by it. The controller
 // never changes such a Machine.
 func (s Situation) Foreign() bool {
-	return s.Machine != nil && !s.isInPool() && (s.ScheduledMachine == nil || !metav1.IsControlledBy(s.Machine, s.ScheduledMachine))
+	return s.Machine != nil && !s.isInPool() && (s.ScheduledMachine == nil || !owns(s.ScheduledMachine, s.Machine))
+}
+
+// owns reports whether a Machine belongs to the ScheduledMachine of the same name. A foreground deletion removes the
+// Machine's owner reference, but not its label.
+func owns(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
+	hasLabel := machine.Labels[v1alpha1.ScheduledMachineLabel] == format.MustFormatValue(sm.Name)
+	return metav1.IsControlledBy(machine, sm) || (hasLabel && !sm.DeletionTimestamp.IsZero() && metav1.GetControllerOf(machine) == nil)
 }
 
 // ClusterName returns the name of the Cluster that the ScheduledMachine or the Machine belongs to.
