@@ -51,6 +51,12 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 	deleting := func(o *inputs.Objects) {
 		o.ScheduledMachine.Status.Conditions = []metav1.Condition{{Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.MachineDeletingReason}}
 	}
+	blocked := func(o *inputs.Objects) {
+		o.ScheduledMachine.Status.Outcome = &v1alpha1.Outcome{UnwantedHosts: &v1alpha1.Deviation{Count: 1}}
+		o.ScheduledMachine.Status.Conditions = []metav1.Condition{{
+			Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.WaitingForShutdownGraceReason, Message: "The drain has no time limit",
+		}}
+	}
 	office := func(edits ...editObjects) overrideTarget { return officeTarget(append(edits, withMachine)...) }
 	booked := func(from, until time.Time) overrideTarget {
 		target := office()
@@ -65,6 +71,7 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		want   string // A regular expression for the start of the result.
 	}{
 		{"a closed window", office(), evening, `Stopped until Dec 21 22:01\noff until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
+		{"a blocked drain", office(blocked), evening, `Stopped until Dec 21 22:01\n.*The Node is being drained`},
 		{"a later Booking", booked(monday(21, 0), monday(24, 0)), evening, `Stopped until Dec 21 21:00\n`},
 		{"a running Booking", booked(noon, monday(23, 30)), evening, `Stopped until Dec 21 23:30\n.*skips the rest`},
 		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, `Stopped until Dec 21 22:01\n`},

@@ -22,6 +22,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -45,6 +46,7 @@ type overrideEffects struct {
 
 // effectsOf predicts what the controllers do after a change.
 func (t overrideTarget) effectsOf(change overrideChange, now time.Time) overrideEffects {
+	t.getsDrainTimeout = change.override != nil && change.override.Spec.NodeDrainTimeout != ""
 	if t.Ref.Kind != kinds.SharedSchedule {
 		return t.effectsOfPlan(t.PlanWith(change.override), now)
 	}
@@ -61,6 +63,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 			all.details = append(all.details, name+" is not affected: "+state.Message)
 		default:
 			member.isBeingStopped = t.isBeingStopped
+			member.getsDrainTimeout = t.getsDrainTimeout
 			effects := member.effectsOfPlan(plan, now)
 			all.details = append(all.details, strings.Join(slices.Insert(effects.details, 0, name+" is "+describeState(plan, now)+"."), " "))
 			all.goals = append(all.goals, effects.goals...)
@@ -117,7 +120,7 @@ func (t overrideTarget) effectsOfPlan(plan *schedule.Plan, now time.Time) (e ove
 	switch o := t.Object.(type) {
 	case *v1alpha1.ScheduledMachine:
 		if problem == "" { // Only a start can have one.
-			e.details = machineEffect(o, on, plan, now)
+			e.details = t.machineEffect(o, on, plan, now)
 		}
 	case *v1alpha1.ScheduledPool: // A problem may affect only some of the pools, or end at any time.
 		e.details = t.describePools(o, on)
@@ -170,9 +173,10 @@ func (t overrideTarget) keepsRunningWarning() string {
 		subject, kinds.ShortNames[t.Ref.Kind], t.Ref.Name, t.Ref.Namespace, int(t.Shutdown.GracePeriod.Round(time.Hour).Hours())+1)
 }
 
-func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
+func (t overrideTarget) machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, now time.Time) []string {
 	reason := conditions.GetReason(sm, v1alpha1.MachineReadyCondition)
 	exists, deleting := sm.Status.MachineRef != nil, reason == v1alpha1.MachineDeletingReason
+	isDraining := ptr.Deref(sm.Status.Outcome, v1alpha1.Outcome{}).UnwantedHosts != nil
 	switch {
 	case on && deleting:
 		return []string{"A new Machine is created as soon as the previous one has been deleted."}
@@ -186,6 +190,8 @@ func machineEffect(sm *v1alpha1.ScheduledMachine, on bool, plan *schedule.Plan, 
 		return nil
 	case sm.Spec.KillSwitch || !sm.DeletionTimestamp.IsZero():
 		return []string{"The Machine is deleted without a grace period."}
+	case isDraining && t.getsDrainTimeout: // The controller's message has the old timeout, or the remedy for having none.
+		return []string{"The Node is being drained."}
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
 		return []string{situation.LocalTimes(plan.Zone().String(), conditions.GetMessage(sm, v1alpha1.MachineReadyCondition)) + "."}
 	}

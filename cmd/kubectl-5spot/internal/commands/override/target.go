@@ -42,6 +42,8 @@ type overrideTarget struct {
 	bySelector bool
 	// isBeingStopped is true for the stop command, which alone may suggest stopping more, and applies to a target that is switched off.
 	isBeingStopped bool
+	// getsDrainTimeout is true if the new override limits the drain.
+	getsDrainTimeout bool
 	// followsChangedShared is true if the command has already changed the SharedSchedule in spec.schedule.ref.
 	followsChangedShared bool
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.
