@@ -96,8 +96,8 @@ func (f *office) startSlowly(reason string) {
 	f.Now = f.Now.Add(25 * time.Minute)
 }
 
-// drainNode makes the ScheduledMachine report a drain. reason is the reason of its NodeTainted condition.
-func (f *office) drainNode(reason string) {
+// shutDown makes the ScheduledMachine report a shutdown. reason is the reason of its NodeTainted condition.
+func (f *office) shutDown(reason string) {
 	f.sm.Status.Outcome = &v1alpha1.Outcome{}
 	f.sm.Status.NodeRef = &v1alpha1.NodeReference{Name: "batch"}
 	conditions.Set(f.sm, metav1.Condition{Type: v1alpha1.MachineReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.WaitingForShutdownGraceReason})
@@ -134,8 +134,12 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			`.* 4 of 4 wanted Nodes are Ready. Objects: 2 OK.\nNext 7 days: 200 machine-hours scheduled, 472 saved`},
 		{"a pool with two schedules counts once", func(f *office) { f.Schedule(f.md, "base", environment.AlwaysOpen(), 2) }, true,
 			`(?s)md/workers OK 3 3 2 at Mon 17:00 UTC.* 436 machine-hours scheduled, 236 saved`},
-		{"a Ready Node that is being drained", func(f *office) { f.drainNode(v1alpha1.TaintsAppliedReason) }, true, `sm/batch OK 1 1 `},
-		{"an unready Node that is being drained", func(f *office) { f.drainNode(v1alpha1.NodeNotReadyReason) }, true, `sm/batch OK 1 0 `},
+		{"a Ready Node in its grace period", func(f *office) { f.shutDown(v1alpha1.TaintsAppliedReason) }, true, `sm/batch OK 1 1 `},
+		{"a Ready Node that is being drained", func(f *office) {
+			f.shutDown(v1alpha1.TaintsAppliedReason)
+			f.sm.Status.Outcome.UnwantedHosts = &v1alpha1.Deviation{Count: 1, Deadline: metav1.NewTime(f.Now.Add(time.Hour))}
+		}, true, `sm/batch OK 1 0 `},
+		{"an unready Node in its grace period", func(f *office) { f.shutDown(v1alpha1.NodeNotReadyReason) }, true, `sm/batch OK 1 0 `},
 		{"hibernation", func(f *office) { f.sp.Spec.Inside = nil }, true, `200 machine-hours scheduled, 472 saved`},
 		{"a pool without a schedule", func(f *office) { f.Deployment("dev", "other", 5) }, true, `(?s)Objects: 2 OK.*\n1 pool with 5 Machines has no schedule`},
 		{"a pool without a schedule that is being deleted", func(f *office) {

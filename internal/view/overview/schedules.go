@@ -35,9 +35,11 @@ import (
 
 func (b *builder) addMachine(ctx context.Context, sm *v1alpha1.ScheduledMachine) {
 	item, st := newItem("ScheduledMachine", sm, sm.Spec.ClusterName), &sm.Status
-	wanted := ptr.Deref(st.Outcome, v1alpha1.Outcome{}).WantedNodes
+	measured := ptr.Deref(st.Outcome, v1alpha1.Outcome{})
+	wanted := measured.WantedNodes
 	item.Nodes = &Nodes{Wanted: wanted, Max: wanted, Ready: health.UsableNodes(sm), Baseline: 1}
-	inGracePeriod := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
+	isShuttingDown := conditions.GetReason(sm, v1alpha1.MachineReadyCondition) == v1alpha1.WaitingForShutdownGraceReason
+	inGracePeriod := isShuttingDown && measured.UnwantedHosts == nil // As in a pool, a Node that is being drained does not count.
 	if wanted == 0 && ((inGracePeriod && hasReadyNode(sm)) || conditions.IsTrue(sm, v1alpha1.MachineReadyCondition)) {
 		item.Nodes.Ready = 1
 	}
