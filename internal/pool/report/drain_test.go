@@ -94,3 +94,41 @@ func TestStatusDoesNotCountANodeThatIsBeingDrainedForAMissingOne(t *testing.T) {
 	f.now = f.now.Add(time.Hour)
 	f.g.Expect(f.update()).To(HavePrefix("False/NodeMissing"))
 }
+
+func TestVerdictNamesTheBlockedDrainFromTheFirstRefusal(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{Message: "Pod team/web is stopping"}}.SetOn(&f.machines[0].ObjectMeta)
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.PoolScalingDownReason))
+
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
+	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(
+		HaveField("Severity", v1alpha1.SeverityProgressing),
+		HaveField("Reason", v1alpha1.DrainBlockedReason),
+		HaveField("Message", MatchRegexp("--drain-timeout.*Machine office-1: Pod team/db")),
+	))
+	f.g.Expect(f.warnings).To(BeEmpty())
+}
+
+func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t *testing.T) {
+	f := newFixture(t)
+	f.now = evening
+	f.apply("0", 0)
+	f.blockDrain(f.machines[0])
+	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*default/db"))
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.DrainBlockedReason))
+}
+
+func TestStatusFollowsTheMessageOfARecordedLoss(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	for _, message := range []string{"Machine a lost Pods", "Machines a and b lost Pods"} {
+		conditions.Set(f.md, metav1.Condition{
+			Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason, LastTransitionTime: metav1.NewTime(evening), Message: message,
+		})
+		f.update()
+		f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Message).To(Equal(message))
+	}
+}
