@@ -16,18 +16,11 @@ limitations under the License.
 
 package report
 
-import (
-	"slices"
-	"strings"
-)
-
-// A user can end a shortage by lowering a size to the Nodes that the pool has. The end of a window, a stop and a
-// cancelled Booking are no such repair.
+// A user can end a shortage by lowering the sizes, so that the pool has the Nodes of every window. The end of a window, a
+// stop and a cancelled Booking are no such repair. Neither is lowering a size to 0 or beside a larger peak.
 //
-// Add no case to this file. It guesses whether an edit has repaired a failed window, and each further guess can hide a
-// real failure. A Warning that outlasts an edit is no fault, because a test start or disabling the schedule ends it.
-// If these cases hide a failure in practice, replace them with one rule: a shortage ends once the pool has the Nodes of
-// every window. With that rule, lowering a size to 0 or beside a larger peak would keep the Warning.
+// Add no case to this file. Each guess whether an edit has repaired a failed window can hide a real failure. A Warning
+// that outlasts an edit is no fault, because a test start or disabling the schedule ends it.
 
 // isLargestSizeLowered reports whether, after a change, no window needs more Nodes than the pool has. No scheduled
 // start would then end a failure.
@@ -48,49 +41,8 @@ func (p observedPool) isLargestSizeLowered() bool {
 	return hasChanged && p.workingNodes() >= largest
 }
 
-// isCurrentSizeLowered reports whether the pool lacked Nodes, and has those of a lower size for the same period.
-// If the size was lowered while the manager was down, the earlier period is unknown, and the result is false.
-func (p observedPool) isCurrentSizeLowered() bool {
-	isLowered := hasMissingNodes(p.previous.Outcome) && p.wantsFewerNodesThanBefore()
-	isSamePeriod := p.cause.period.isKnown && p.cause.period == p.currentPeriod()
-	if !isLowered || !isSamePeriod {
-		return false
-	}
-
-	needed := p.decision.WantedNodes()
-	mayHaveNodes := p.decision.Target.Own || p.decision.Target.Size.Max > 0
-	if mayHaveNodes { // A user or an autoscaler that empties the pool has repaired nothing.
-		needed = max(needed, 1)
-	}
-	return p.workingNodes() >= needed
-}
-
 // knowsAllSizes reports whether the pool's schedules and its own size can be read. A pause hides neither.
 func (p observedPool) knowsAllSizes() bool {
 	isAtMostPaused := p.decision.Obstacle == nil || p.decision.IsPaused()
 	return isAtMostPaused && !p.hasInvalidSchedule()
-}
-
-// period identifies the time between two transitions of a pool by its active schedules. The times of the transitions
-// cannot identify it, because an edit can close a window and keep the next transition. The zero value is unknown.
-type period struct {
-	isKnown         bool
-	activeSchedules string
-}
-
-// currentPeriod returns an unknown period while a size cannot be read.
-func (p observedPool) currentPeriod() period {
-	if !p.knowsAllSizes() {
-		return period{}
-	}
-
-	var active []string
-	for _, source := range p.decision.Schedules() {
-		if source.IsActive() {
-			active = append(active, source.String())
-		}
-	}
-
-	slices.Sort(active)
-	return period{isKnown: true, activeSchedules: strings.Join(active, ", ")}
 }

@@ -38,64 +38,61 @@ func (f *fixture) addPeak(hours string, replicas int32) *v1alpha1.ScheduledPool 
 }
 
 // In each row, some window still needs more Nodes than the pool has, or the pool is empty.
-func TestLoweringRepairsAShortageOnlyIfNoScheduleOpensOrCloses(t *testing.T) {
-	for name, row := range map[string]struct {
-		run    func(*fixture)
-		failed bool
-	}{
-		"the inside size is lowered beside a larger peak": {func(f *fixture) {
+func TestLoweringKeepsAShortageUnlessThePoolHasTheNodesOfEveryWindow(t *testing.T) {
+	for name, run := range map[string]func(*fixture){
+		"the inside size is lowered beside a larger peak": func(f *fixture) {
 			f.addPeak("20-21", 5)
 			f.missFirstWindow()
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
-		}, false},
-		"the inside size is lowered while another schedule is paused": {func(f *fixture) {
+		},
+		"the inside size is lowered while another schedule is paused": func(f *fixture) {
 			peak := f.addPeak("20-21", 5)
 			f.missFirstWindow()
 			pause.Set(peak, pause.Record{By: "anna"})
 			f.observeAt(90*time.Minute, 2, 1)
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 2, 1)
-		}, false},
-		"the inside size is lowered, and the window ends earlier": {func(f *fixture) {
+		},
+		"the inside size is lowered, and the window ends earlier": func(f *fixture) {
 			f.addPeak("20-21", 5)
 			f.missFirstWindow()
 			*f.sp.Spec.Inside.Replicas = 1
 			f.sp.Spec.Schedule.HoursOfDay = []string{"8-15"}
 			f.observeAt(2*time.Hour, 1, 1)
-		}, false},
-		"the inside size is lowered to zero": {func(f *fixture) {
+		},
+		"the inside size is lowered to zero": func(f *fixture) {
 			f.observeAt(0, 2, 0)
 			f.observeAt(time.Hour, 2, 0)
 			*f.sp.Spec.Inside.Replicas = 0
 			f.observeAt(2*time.Hour, 0, 0)
-		}, false},
-		"the outside size is lowered at night": {func(f *fixture) {
+		},
+		"the outside size is lowered at night": func(f *fixture) {
 			*f.sp.Spec.Inside.Replicas = 5
 			*f.sp.Spec.Outside.Replicas = 2
 			f.observeAt(11*time.Hour, 2, 1)
 			f.g.Expect(f.observeAt(12*time.Hour, 2, 1)).To(Equal("Problem/NodeMissing"))
 			*f.sp.Spec.Outside.Replicas = 1
 			f.observeAt(13*time.Hour, 1, 1)
-		}, false},
-		"the smaller of two peaks is lowered": {func(f *fixture) {
+		},
+		"the smaller of two peaks is lowered": func(f *fixture) {
 			f.sp.Spec.Outside = v1alpha1.PoolSize{}
 			f.addPeak("20-21", 5)
 			f.missFirstWindow()
 			*f.sp.Spec.Inside.Replicas = 1
 			f.observeAt(2*time.Hour, 1, 1)
-		}, false},
-		"a user empties a pool that has its own size": {func(f *fixture) {
+		},
+		"a user empties a pool that has its own size": func(f *fixture) {
 			f.sp.Spec.Inside = nil
 			f.missFirstWindow()
 			f.observeAt(2*time.Hour, 0, 0)
-		}, true},
-		"the window is moved to begin at its old end": {func(f *fixture) {
+		},
+		"the window is moved to begin at its old end": func(f *fixture) {
 			f.missFirstWindow()
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.observeAt(2*time.Hour, 0, 0)
-		}, true},
-		"the window is moved, and lowered to a size that the pool still lacks": {func(f *fixture) {
+		},
+		"the window is moved, and lowered to a size that the pool still lacks": func(f *fixture) {
 			*f.sp.Spec.Inside.Replicas = 3
 			*f.sp.Spec.Outside.Replicas = 1
 			f.observeAt(0, 3, 1)
@@ -103,42 +100,42 @@ func TestLoweringRepairsAShortageOnlyIfNoScheduleOpensOrCloses(t *testing.T) {
 			*f.sp.Spec.Inside.Replicas = 2
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.observeAt(2*time.Hour, 1, 1)
-		}, true},
-		"an edit opens a window that is smaller than the outside size": {func(f *fixture) {
+		},
+		"an edit opens a window that is smaller than the outside size": func(f *fixture) {
 			*f.sp.Spec.Inside.Replicas = 1
 			*f.sp.Spec.Outside.Replicas = 2
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.missFirstWindow()
 			f.sp.Spec.Schedule.HoursOfDay = []string{"8-17"}
 			f.observeAt(2*time.Hour, 1, 1)
-		}, true},
-		"a peak is moved out of a window with the same end": {func(f *fixture) {
+		},
+		"a peak is moved out of a window with the same end": func(f *fixture) {
 			*f.sp.Spec.Inside.Replicas = 1
 			peak := f.addPeak("8-17", 2)
 			f.missFirstWindow()
 			peak.Spec.Schedule.HoursOfDay = []string{"20-21"}
 			f.observeAt(2*time.Hour, 1, 1)
-		}, true},
-		"the window ends while its schedule is invalid": {func(f *fixture) {
+		},
+		"the window ends while its schedule is invalid": func(f *fixture) {
 			*f.sp.Spec.Outside.Replicas = 1
 			f.missFirstWindow()
 			f.sp.Spec.Schedule.Timezone = "Nowhere"
 			f.observeAt(2*time.Hour, 2, 1)
 			f.sp.Spec.Schedule.Timezone = ""
 			f.observeAt(11*time.Hour, 2, 1) // The pool keeps its replicas until the edit has settled.
-		}, true},
-		"the window is moved while the manager is down": {func(f *fixture) {
+		},
+		"the window is moved while the manager is down": func(f *fixture) {
 			f.missFirstWindow()
 			f.keptObserver = &Observer{}
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.observeAt(2*time.Hour, 0, 0)
-		}, true},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
 			f.keptObserver = &Observer{}
-			row.run(f)
-			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow != nil).To(Equal(row.failed))
+			run(f)
+			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).NotTo(BeNil())
 		})
 	}
 }
