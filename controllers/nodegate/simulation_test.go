@@ -119,7 +119,7 @@ func (s *simulation) syncGates() {
 	s.manager.setGates(s.cluster, s.gates)
 }
 
-// settle reconciles the Nodes that are due. It ends each Node's holdUntilTainted hold first, so that a gate that adds its
+// settle reconciles the Nodes that are due. It removes each Node's pending taint first, so that a gate that adds its
 // taint too late leaves the Node schedulable.
 func (s *simulation) settle() {
 	for range 100 {

@@ -37,7 +37,7 @@ type AetherAgent struct {
 
 // NeedsAetherTaint reports whether a new Node must wait for Aether's agent. pods are the Pods on the Node. A Pod
 // that is older than the Node may have an outdated Ready status. The manager calls it to add Aether's taint in the
-// write that ends holdUntilTainted, and to check whether a Machine's Node still waits for Aether.
+// write that removes the pending taint, and to check whether a Machine's Node still waits for Aether.
 //
 // Every taint that may belong to a NodeGate is ignored, because the gate may not have annotated the Node yet. If such
 // a taint lasts, the guard removes Aether's taint again.

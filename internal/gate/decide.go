@@ -146,7 +146,7 @@ func (in Input) choosePhase(d *Decision, agents []Agent, graceLeft time.Duration
 	case !in.Held && in.wasInUseBeforeRequirement(d.State, agents):
 		// The Node was in use before the gate, an agent or a required condition was added, and has not passed since.
 		// Do not taint it, so that such an addition cannot take a working Node out of service. A Node that
-		// holdUntilTainted still holds has not been in use.
+		// still has the pending taint has not been in use.
 		d.Phase = PhaseNeverReady
 		d.RequeueAfter = max(graceLeft, 0)
 	case in.GivesWay: // The taint would block a Pod that the Node needs to start.
@@ -211,7 +211,7 @@ func (in Input) needsStartupTaint(d Decision) bool {
 	case d.State.removals > 0:
 		return false // Someone else has removed the taint, so the grace period applies.
 	case in.Held:
-		return true // holdUntilTainted has kept Pods off the Node since it registered.
+		return true // The pending taint has kept Pods off the Node since it registered.
 	case startup.finished:
 		return false // The start is over, so a failure gets the grace period.
 	default:

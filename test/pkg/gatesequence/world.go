@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package gatesequence generates sequences of events in a cluster with two NodeGates, Aether and holdUntilTainted,
+// Package gatesequence generates sequences of events in a cluster with two NodeGates, Aether and the pending taint,
 // and checks the guarantees about gates and taints after each step. It imports none of the code that it checks.
 // A [System] connects it to that code, in memory or on real API servers.
 package gatesequence
@@ -45,7 +45,7 @@ type System interface {
 	RestoreGate(*v1alpha1.NodeGate)
 	DeleteGate(*v1alpha1.NodeGate)
 	Status(*v1alpha1.NodeGate) v1alpha1.NodeGateStatus
-	// CreateNode creates a Node. If the Node has the pending taint of holdUntilTainted, a ScheduledMachine declares
+	// CreateNode creates a Node. If the Node has the pending taint, a ScheduledMachine declares
 	// DeclaredTaint for it.
 	CreateNode(*corev1.Node)
 	EditNode(name string, change func(*corev1.Node))
@@ -63,7 +63,7 @@ type System interface {
 	Verify(timed bool, check func() error) error
 }
 
-// DeclaredTaint is the taint that a Node must have before holdUntilTainted removes its pending taint.
+// DeclaredTaint is the taint that a Node must have before the manager removes its pending taint.
 var DeclaredTaint = v1alpha1.NodeTaint{Key: "workload", Effect: "PreferNoSchedule"}
 
 const (
