@@ -17,7 +17,6 @@ limitations under the License.
 package aetherinstallation
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"regexp"
@@ -30,7 +29,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -73,31 +71,12 @@ func withAgentsAnnotation(deployment *unstructured.Unstructured, agentsHash stri
 }
 
 // lastVerifiedHash returns the hash of the latest agent version that is known to let Pods start, or "" if
-// there is none. The version agentsHash qualifies as soon as its canary (test) Pod has started.
-func (s *scope) lastVerifiedHash(inv *inventory, agentsHash string) string {
-	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && (deploymentProblem(canary) == "" || s.startedCanary == agentsHash) {
+// there is none. The version agentsHash qualifies as soon as its canary (test) Pod is Ready.
+func (inv *inventory) lastVerifiedHash(agentsHash string) string {
+	if canary := inv.canary(); canary != nil && annotatedAgents(canary) == agentsHash && deploymentProblem(canary) == "" {
 		return agentsHash
 	}
 	return annotatedAgents(inv.guard())
-}
-
-// checkUnreadyCanary sets s.startedCanary if the canary (test) Pod has started but is not Ready. For example,
-// a guard image from an earlier release ignores agent.CanaryEnv and exits because it has no token. That Pod
-// still passes the test, because the kubelet creates containers only after the Pod's network is set up.
-func (r *Reconciler) checkUnreadyCanary(ctx context.Context, s *scope, canary *appsv1.Deployment) error {
-	if canary == nil || canary.Status.UpdatedReplicas == 0 || deploymentProblem(canary) == "" {
-		return nil
-	}
-	return r.Clusters.Do(ctx, s.key, func(live client.Client) error {
-		pods, err := listWorkloadPods(ctx, live, agent.CanaryName)
-		for _, pod := range pods {
-			started := slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.ContainerID != "" })
-			if hash := pod.Annotations[agentsAnnotation]; started && hash == annotatedAgents(canary) {
-				s.startedCanary = hash
-			}
-		}
-		return err
-	})
 }
 
 // canRunCanary reports whether the given agent version is rolled out far enough to test it by starting a

@@ -113,7 +113,7 @@ func TestLastVerifiedHashIgnoresTheCanaryOfAnotherVersion(t *testing.T) {
 	g := NewWithT(t)
 	canary := &appsv1.Deployment{Status: appsv1.DeploymentStatus{UpdatedReplicas: 1, AvailableReplicas: 1}}
 	canary.Spec.Template.Annotations = map[string]string{agentsAnnotation: "tested"}
-	s, inv := &scope{}, &inventory{members: map[string]client.Object{canaryID: cachedObject{Object: canary}}}
-	g.Expect(s.lastVerifiedHash(inv, "tested")).To(Equal("tested"))
-	g.Expect(s.lastVerifiedHash(inv, "next")).To(BeEmpty())
+	inv := &inventory{members: map[string]client.Object{canaryID: cachedObject{Object: canary}}}
+	g.Expect(inv.lastVerifiedHash("tested")).To(Equal("tested"))
+	g.Expect(inv.lastVerifiedHash("next")).To(BeEmpty())
 }

@@ -128,8 +128,6 @@ type scope struct {
 
 	// snapshot is nil until this reconcile has listed the Nodes and agent Pods.
 	snapshot *nodeSnapshot
-	// startedCanary is the hash of the agent version whose canary (test) Pod has started but is not Ready.
-	startedCanary string
 	// rolloutDone is true if the AetherAddon's rollout no longer needs to wait for this Cluster.
 	rolloutDone bool
 	// result holds the earliest requeue that was requested.
@@ -353,7 +351,7 @@ func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 // reportOtherRelease sets the conditions of a Cluster that the rollout of the current release has not reached. Its
 // poll of the Nodes also updates the stored list of those that have the CNI plugin.
 func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inventory) error {
-	if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
+	if err := r.refreshNodesIfDue(ctx, s, inv); err != nil {
 		return err
 	}
 

@@ -100,25 +100,14 @@ func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
 	const hash = "current"
 	canary := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Name: agent.CanaryName}, Status: appsv1.DeploymentStatus{Replicas: 1, UpdatedReplicas: 1}}
 	canary.Spec.Template.Annotations = map[string]string{agentsAnnotation: hash}
-	canaryPod := func(agentsHash, containerID string) *corev1.Pod {
-		return &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{
-				Namespace: agent.Namespace, Name: agent.CanaryName,
-				Labels: map[string]string{agent.NameLabel: agent.CanaryName}, Annotations: map[string]string{agentsAnnotation: agentsHash},
-			},
-			Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{{ContainerID: containerID}}},
-		}
-	}
 	for name, row := range map[string]struct {
-		taints []string
-		canary *corev1.Pod
-		reason string
+		taints    []string
+		hasCanary bool
+		reason    string
 	}{
-		"a release without a canary":        {reason: v1alpha1.RunningReason},
-		"a Node lost its agent":             {taints: []string{"batch"}, reason: v1alpha1.NodesLostAgentReason},
-		"the canary is rejected":            {canary: canaryPod(hash, ""), reason: v1alpha1.PodRejectedReason},
-		"only an earlier canary started":    {canary: canaryPod("earlier", "containerd://1"), reason: v1alpha1.PodRejectedReason},
-		"the canary started and then ended": {canary: canaryPod(hash, "containerd://1"), reason: v1alpha1.RunningReason},
+		"a release without a canary": {reason: v1alpha1.RunningReason},
+		"a Node lost its agent":      {taints: []string{"batch"}, reason: v1alpha1.NodesLostAgentReason},
+		"the canary is rejected":     {hasCanary: true, reason: v1alpha1.PodRejectedReason},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -134,8 +123,7 @@ func TestReportOtherReleaseKeepsReportingFailures(t *testing.T) {
 			}
 			remote := fake.NewClientBuilder().WithObjects(inv.parent, testNode("a", row.taints...))
 			s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState()}
-			if row.canary != nil {
-				remote.WithObjects(row.canary)
+			if row.hasCanary {
 				inv.members[canaryID] = cachedObject{Object: canary}
 				s.state.diagnoses[agent.CanaryName] = diagnosis{cause: `a: plugin type="aether-cni" failed (add): full`, checkedAt: time.Now(), interval: time.Hour}
 			}

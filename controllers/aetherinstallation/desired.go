@@ -63,9 +63,9 @@ func (s *scope) desiredObjects(inv *inventory, rendered []*unstructured.Unstruct
 	}
 
 	// A new version of the agents is tested with a canary Pod. The guard's annotation names the last verified version.
-	// The canary is created once enough new agents are Ready. It passes, and is left out again, as soon as it has started.
+	// The canary is created once enough new agents are Ready. It passes, and is left out again, as soon as it is Ready.
 	agentsHash := sourceHash(desired[agents])
-	verifiedHash := s.lastVerifiedHash(inv, agentsHash)
+	verifiedHash := inv.lastVerifiedHash(agentsHash)
 	needsCanary := verifiedHash != agentsHash && inv.canRunCanary(agentsHash)
 	includeCanary := needsCanary && s.state.nodes.canaryHash == agentsHash // Its Nodes must be chosen for this version.
 	if includeCanary {

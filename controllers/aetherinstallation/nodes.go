@@ -88,8 +88,9 @@ type nodeSummary struct {
 // refreshNodesIfDue lists the Nodes and agent Pods again if the agent DaemonSet has changed. The
 // DaemonSet's status changes whenever a Node gains or loses an agent, so Nodes and Pods need no watches of
 // their own.
-func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inventory, healthy bool) error {
+func (r *Reconciler) refreshNodesIfDue(ctx context.Context, s *scope, inv *inventory) error {
 	if !s.deleting {
+		healthy := !r.Clusters.Health(s.key).IsDown
 		last, ds := s.state.nodes, inv.members[agentsID]
 		dependsOnNodes := len(last.lostAgent) > 0 || isUpdating(inv.agents())
 		recheck := dependsOnNodes && time.Since(last.takenAt) >= nodeRecheckInterval

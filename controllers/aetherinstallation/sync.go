@@ -88,7 +88,7 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 
 	inv, cacheErr := r.cachedInventory(ctx, s)
 	if cacheErr == nil {
-		if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
+		if err := r.refreshNodesIfDue(ctx, s, inv); err != nil {
 			return syncResult{}, err
 		}
 		if _, inSync, err := s.compare(inv, rendered); err != nil || inSync {
@@ -120,16 +120,6 @@ func (r *Reconciler) syncObjects(ctx context.Context, s *scope, rendered []*unst
 		return err
 	})
 	return result, err
-}
-
-// pollNodesAndCanary reads the state that the watch cache does not hold: which Nodes have an agent, and
-// whether the canary (test) Pod has started. It also updates the stored list of Nodes with the CNI plugin.
-func (r *Reconciler) pollNodesAndCanary(ctx context.Context, s *scope, inv *inventory) error {
-	healthy := !r.Clusters.Health(s.key).IsDown
-	if err := r.refreshNodesIfDue(ctx, s, inv, healthy); err != nil || !healthy {
-		return err
-	}
-	return r.checkUnreadyCanary(ctx, s, inv.canary())
 }
 
 // syncLive applies the desired objects unless that would be unsafe. The inventory must be up to date.

@@ -127,7 +127,7 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 	awaitingCanary := !verified && !s.deleting && inv.guard() != nil
 	if !s.currentRelease {
 		// No canary is created or deleted for another release, so report only an existing one that has not started.
-		awaitingCanary = awaitingCanary && inv.canary() != nil && s.lastVerifiedHash(inv, sourceHash(ds)) != sourceHash(ds)
+		awaitingCanary = awaitingCanary && inv.canary() != nil && inv.lastVerifiedHash(sourceHash(ds)) != sourceHash(ds)
 	}
 	if reason, message := r.agentsProblem(ctx, s, inv, awaitingCanary); reason != "" {
 		s.setCondition(v1alpha1.AgentsReadyCondition, metav1.ConditionFalse, reason, message)
