@@ -150,7 +150,7 @@ func TestEventNamesTheEditThatStartsADrain(t *testing.T) {
 func TestReconcileLeavesARolloutToClusterAPIOnlyIfTheControlPlaneNowAllowsItsDrain(t *testing.T) {
 	for isExternal, want := range map[bool]string{true: "1", false: "3"} {
 		p := newClosedPool(t, NewFixture(3).MD, Outdate)
-		p.lookups = &risks.Lookups{Live: p.Client, Mapper: p.Client.RESTMapper(), ClusterAPI: p.clusterAPI()}
+		p.lookups = &risks.Lookups{ClusterAPI: p.clusterAPI()}
 		p.setExternal(!isExternal)
 		p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(-time.Second))
 		p.g.Expect(p.settle()).To(Equal("3"))

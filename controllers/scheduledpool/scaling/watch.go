@@ -57,7 +57,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
 	r.sizeChecks = &risks.SizeChecks{Client: r.Client}
-	r.lookups = &risks.Lookups{Live: r.APIReader, Mapper: mgr.GetRESTMapper(), ClusterAPI: r.clusterAPI()}
+	r.lookups = &risks.Lookups{ClusterAPI: r.clusterAPI()}
 
 	b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
 		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, scaledown.MachineChanged())))

@@ -34,8 +34,8 @@ import (
 )
 
 const (
-	// controlPlaneTimeout limits the read of a control plane, so that a hanging conversion webhook does not block a worker.
-	controlPlaneTimeout = 3 * time.Second
+	// readTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
+	readTimeout = 3 * time.Second
 	// outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
 	// reports an outage only after about a minute, and can be the first to reconnect.
 	outageLag = 2 * time.Minute
@@ -108,19 +108,25 @@ func (c ClusterAPI) Drains(ctx context.Context, cluster *clusterv1.Cluster) (boo
 		return hasMachine, err
 	}
 
+	controlPlane, err := c.Read(ctx, cluster.Namespace, ref)
+	return err == nil && util.IsExternalManagedControlPlane(controlPlane), err
+}
+
+// Read returns a provider's object without the cache, which would keep all objects of its kind.
+func (c ClusterAPI) Read(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) (*unstructured.Unstructured, error) {
 	mapping, err := c.Client.RESTMapper().RESTMapping(ref.GroupKind())
 	if err != nil {
-		return false, err
+		return nil, err
 	}
 
-	ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
+	ctx, cancel := context.WithTimeout(ctx, readTimeout)
 	defer cancel()
-	controlPlane := &unstructured.Unstructured{}
-	controlPlane.SetGroupVersionKind(mapping.GroupVersionKind)
-	if err := c.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, controlPlane); err != nil {
-		return false, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
+	obj := &unstructured.Unstructured{}
+	obj.SetGroupVersionKind(mapping.GroupVersionKind)
+	if err := c.APIReader.Get(ctx, client.ObjectKey{Namespace: namespace, Name: ref.Name}, obj); err != nil {
+		return nil, fmt.Errorf("reading %s %s: %w", ref.Kind, ref.Name, err)
 	}
-	return util.IsExternalManagedControlPlane(controlPlane), nil
+	return obj, nil
 }
 
 // hasPreDrainHook ignores the hook of a Machine whose Node Cluster API has not linked, because it never runs that hook.

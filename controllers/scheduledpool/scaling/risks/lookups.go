@@ -23,7 +23,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -37,14 +36,9 @@ import (
 // LookupInterval is the longest time for which the result of a lookup is reused.
 const LookupInterval = 5 * time.Minute
 
-// lookupTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
-const lookupTimeout = 3 * time.Second
-
 // Lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
 // answer until the next lookup. A nil value gives only negative answers.
 type Lookups struct {
-	Live       client.Reader
-	Mapper     meta.RESTMapper
 	ClusterAPI drain.ClusterAPI
 	results    memo.Cache[string, any]
 }
@@ -73,8 +67,15 @@ func (l *Lookups) infrastructure(ctx context.Context, p pool.Pool) map[string]an
 
 // object returns the content of a provider's object, or nil. It must not be modified.
 func (l *Lookups) object(ctx context.Context, namespace string, ref clusterv1.ContractVersionedObjectReference) map[string]any {
-	key := client.ObjectKey{Namespace: namespace, Name: ref.Name}
-	return lookUp(ctx, l, fmt.Sprint(ref.Kind, " ", key), func() (map[string]any, error) { return l.read(ctx, key, ref) })
+	return lookUp(ctx, l, ref.Kind+" "+namespace+"/"+ref.Name, func() (map[string]any, error) {
+		obj, err := l.ClusterAPI.Read(ctx, namespace, ref)
+		if err != nil {
+			return nil, err
+		}
+
+		obj.SetManagedFields(nil)
+		return obj.Object, nil
+	})
 }
 
 // skipsDrains reports whether Cluster API is known to delete the Machines of a Cluster without a drain.
@@ -83,24 +84,6 @@ func (l *Lookups) skipsDrains(ctx context.Context, cluster *clusterv1.Cluster) b
 		drains, err := l.ClusterAPI.Drains(ctx, cluster)
 		return !drains && err == nil, err
 	})
-}
-
-func (l *Lookups) read(ctx context.Context, key client.ObjectKey, ref clusterv1.ContractVersionedObjectReference) (map[string]any, error) {
-	mapping, err := l.Mapper.RESTMapping(ref.GroupKind())
-	if err != nil {
-		return nil, err
-	}
-
-	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
-	defer cancel()
-	obj := &unstructured.Unstructured{}
-	obj.SetGroupVersionKind(mapping.GroupVersionKind)
-	if err := l.Live.Get(ctx, key, obj); err != nil {
-		return nil, err
-	}
-
-	obj.SetManagedFields(nil)
-	return obj.Object, nil
 }
 
 // reportsCapacity reports whether the pool's infrastructure template describes a Node to the cluster-autoscaler.
@@ -117,7 +100,7 @@ func (l *Lookups) managerNode(ctx context.Context) string {
 		if key.Name == "" {
 			return "", nil
 		}
-		err := l.Live.Get(ctx, key, pod)
+		err := l.ClusterAPI.APIReader.Get(ctx, key, pod)
 		return pod.Spec.NodeName, err
 	})
 }

@@ -128,7 +128,7 @@ func lookupsOf(o client.Object) *Lookups {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
 	mapper.Add(kind, meta.RESTScopeNamespace)
 	live := fake.NewClientBuilder().WithObjects(o).Build()
-	return &Lookups{Live: live, Mapper: mapper, ClusterAPI: drain.ClusterAPI{Client: NewClientBuilder().WithRESTMapper(mapper).Build(), APIReader: live}}
+	return &Lookups{ClusterAPI: drain.ClusterAPI{Client: NewClientBuilder().WithRESTMapper(mapper).Build(), APIReader: live}}
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {
