@@ -84,8 +84,8 @@ type Reconciler struct {
 	readNode         report.ReadNodeFunc
 	// awaitsNodes reports whether the unread Nodes of a Cluster are about to arrive.
 	awaitsNodes func(client.ObjectKey) bool
-	// knownOutage and lookupNodes are optional.
 	knownOutage report.KnownOutageFunc
+	// lookupNodes is optional.
 	lookupNodes report.LookupNodesFunc
 	explainer   *stuck.Explainer
 	// booked has the key of each Cluster that had Bookings at its last reconcile.

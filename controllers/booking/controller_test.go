@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestReconcilerReportsWhetherTheBookedNodesAreUsable(t *testing.T) {
@@ -181,7 +182,7 @@ func TestReconcilerDoesNotCountBookingsThatMatchNothingTowardTheLimit(t *testing
 	set, err := bookings.Read(f.ctx, f.Client, client.ObjectKeyFromObject(f.cluster))
 	f.g.Expect(err).NotTo(HaveOccurred())
 	f.g.Expect(set.BeyondLimit).To(HaveLen(1))
-	observer := newObserver(report.Reader{Evaluator: &schedules.Evaluator{Reader: f.Client, Now: evening}})
+	observer := newObserver(report.Reader{KnownOutage: workloadtest.NoOutage, Evaluator: &schedules.Evaluator{Reader: f.Client, Now: evening}})
 	f.g.Expect(observer.readyCondition(f.ctx, set.BeyondLimit[0], false)).
 		To(HaveField("Reason", v1alpha1.BookingNothingMatchesReason), "with another reason, it would count again")
 }

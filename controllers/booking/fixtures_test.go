@@ -115,6 +115,7 @@ func (f *fixture) reconcile() ctrl.Result {
 	r.whyUnschedulable = func(client.ObjectKey, string) (string, bool) {
 		return f.nodeProblem, !f.isConnecting
 	}
+	r.knownOutage = workloadtest.NoOutage
 	r.readNode = workloadtest.UnknownNodes{}.Cached
 	r.awaitsNodes = func(client.ObjectKey) bool { return true }
 	result, err := r.Reconcile(f.ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: "default", Name: f.booking.Spec.ClusterName}})

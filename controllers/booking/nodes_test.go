@@ -34,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // sized stores applied as the size that the manager has applied, and sets the actual replicas of the pool.
@@ -209,7 +210,7 @@ func TestReconcilerReportsTheNoticeOfABookedScheduledMachine(t *testing.T) {
 	desk.Spec.ShutdownNotice = []string{"3h"}
 	desk.Spec.GracefulShutdownTimeout = "30m"
 	plan, _ := schedule.NewPlan(schedule.Inputs{Own: desk.Spec.Schedule, Bookings: []*v1alpha1.Booking{f.booking}}, field.NewPath("spec"))
-	o := newObserver(report.Reader{Evaluator: &schedules.Evaluator{Now: evening}})
+	o := newObserver(report.Reader{KnownOutage: workloadtest.NoOutage, Evaluator: &schedules.Evaluator{Now: evening}})
 	f.g.Expect(o.describeMachineNotice(desk, plan)).To(MatchRegexp("do not tolerate .*within-3h .*book for more than 2h30m$"))
 	o.evaluator.Now = evening.Add(-time.Hour)
 	f.g.Expect(o.describeMachineNotice(desk, plan)).To(BeEmpty())

@@ -26,7 +26,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // WithoutManager prepares a Reconciler for a test that calls Reconcile itself.
@@ -35,9 +34,6 @@ func WithoutManager(r *Reconciler) *Reconciler {
 	r.observer.Objects.Watcher.Start = func(client.Object) error { return nil }
 	return r
 }
-
-// AskProviders makes a Reconciler poll the infrastructure object of a Machine that does not start.
-func AskProviders(r *Reconciler) { r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader) }
 
 // WatchDrain passes a Machine update to the event handler that detects a host being deleted while it still has Pods or
 // attached volumes.

@@ -36,7 +36,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine"
 )
 
 // If you add a request, also add it to the table of requests in docs/development/benchmarks.md.
@@ -123,7 +122,6 @@ func newOfficeWorld() *world {
 		ObjectMeta: metav1.ObjectMeta{Namespace: worker.Namespace, Name: "office"},
 		Spec:       v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"9", "10", "11"}},
 	})
-	scheduledmachine.AskProviders(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler))
 	w.controllers[1].minDelay = 0
 	return w
 }

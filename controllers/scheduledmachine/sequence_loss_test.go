@@ -414,7 +414,6 @@ func TestOutageThatOnlyDelaysAShutdownIsNoLoss(t *testing.T) {
 func TestInterruptedStartIsALossOnlyIfTheProviderReportsAnError(t *testing.T) {
 	for reason, want := range map[string]string{"InstanceProvisionFailed": hasFailedWindow + "InstanceProvisionFailed", "InstanceNotReady": isOK} {
 		runLossExample(t, reason, withControlPlane, func(g Gomega, w *world) {
-			scheduledmachine.AskProviders(w.controllers[0].Reconciler.(*scheduledmachine.Reconciler))
 			w.hostsFail = true
 			w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStarted)
 			w.run(time.Second)

@@ -86,7 +86,6 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	// spec.priority is implemented as the priority in the work queue.
 	options.UsePriorityQueue = ptr.To(true)
 	r.connectParts()
-	r.observer.Explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.actor.Writes.Workers = cmp.Or(options.MaxConcurrentReconciles, mgr.GetControllerOptions().MaxConcurrentReconciles)
 
 	if options.LogConstructor == nil {
@@ -123,6 +122,7 @@ func (r *Reconciler) connectParts() {
 	r.observer = observe.Observer{
 		Objects:          providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &providers.Watcher{}, Shared: &providers.SharedReads{}},
 		Drainer:          &drain.Drainer{Nodes: r.Nodes, ClusterAPI: drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}},
+		Explainer:        stuck.NewExplainer(r.Client, r.APIReader),
 		WatchFilterValue: r.WatchFilterValue,
 	}
 

@@ -95,6 +95,7 @@ func (s storedPool) sizeAt(now time.Time) string {
 		Client: s.Client, APIReader: s.Client, Nodes: workloadtest.UnknownNodes{},
 		Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now), SettlingTime: s.settlingTime,
 	}
+	r.Init()
 	for range 7 { // Each write would trigger another reconcile.
 		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
 		if !s.blocksDrains {
@@ -316,7 +317,7 @@ var (
 // statusAt returns the status that a new manager writes at a time, if the workload cluster has the given Nodes.
 func (s storedPool) statusAt(now time.Time, nodes ...corev1.Node) v1alpha1.ScheduledPoolStatus {
 	g, key := NewWithT(s.t), client.ObjectKeyFromObject(s.schedule)
-	r := &poolstatus.Reconciler{Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
+	r := &poolstatus.Reconciler{KnownOutage: workloadtest.NoOutage, Client: s.Client, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(now)}
 	remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
 	cluster := client.ObjectKey{Namespace: s.pool.Namespace, Name: s.pool.Spec.ClusterName}
 	r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, cluster, remote), APIReader: s.Client, Recorder: r.Recorder}

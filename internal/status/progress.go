@@ -48,7 +48,7 @@ const (
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
-// value is ready to use. A nil Combiner delays nothing.
+// value is ready to use.
 type Combiner struct {
 	mu sync.Mutex
 	// pending holds the objects whose status is waiting.

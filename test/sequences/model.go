@@ -42,6 +42,7 @@ import (
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // modelName is the name of the model's Cluster and pool.
@@ -114,13 +115,14 @@ func (m *model) restartManager() {
 	m.scalerDue = true
 	m.reported = 0
 	c := managerClient{m.store, &m.setup.unreadable}
-	m.scaler = &scaling.Reconciler{
+	scaler := &scaling.Reconciler{
 		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, SettlingTime: SettlingTime, Nodes: m,
 	}
+	m.scaler = scaler.Init()
 	m.drainer = m.newDrainer(c)
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
-		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode,
+		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode, KnownOutage: workloadtest.NoOutage,
 		ListNodes:   func(client.ObjectKey) ([]corev1.Node, bool) { return nil, true }, // No Node outlives its Machine.
 		AwaitsNodes: func(client.ObjectKey) bool { return false },
 	}

@@ -224,7 +224,7 @@ func (m *model) checkCopy(ctx context.Context) error {
 			Client: separate, APIReader: separate, Nodes: workloadtest.UnknownNodes{},
 			Recorder: m.events, Clock: clocktesting.NewFakePassiveClock(now), SettlingTime: SettlingTime,
 		}
-		if _, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(md)}); err != nil {
+		if _, err := r.Init().Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(md)}); err != nil {
 			return err
 		}
 	}

@@ -27,6 +27,7 @@ import (
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -74,6 +75,9 @@ var (
 )
 
 func (*store) Scheme() *runtime.Scheme { return modelScheme() }
+
+// RESTMapper knows no kind, because the model has no provider's objects.
+func (*store) RESTMapper() meta.RESTMapper { return meta.MultiRESTMapper{} }
 
 func (s *store) find(like client.Object, name string) int {
 	return slices.IndexFunc(s.objects, func(o client.Object) bool { return reflect.TypeOf(o) == reflect.TypeOf(like) && o.GetName() == name })

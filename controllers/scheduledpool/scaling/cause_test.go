@@ -51,6 +51,7 @@ func newLoggedPool(t *testing.T) *loggedPool {
 	f := NewFixture(3)
 	c := NewClientBuilder().WithObjects(f.MD, f.Cluster, p.hours).WithStatusSubresource(f.MD).Build()
 	p.Reconciler = Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: p.events, SettlingTime: time.Minute}
+	p.Init()
 	p.queryAt(0)
 	p.queryAt(time.Minute)
 	return p

@@ -78,6 +78,9 @@ type Reconciler struct {
 	// SettlingTime is how long the schedules of a pool must be unchanged before an edit shrinks it. With zero, it
 	// shrinks at once.
 	SettlingTime time.Duration
+	// PolicyInterval is the time between the checks of the policy for takeOver, which the manager may not watch. With
+	// zero, each reconcile checks it, and none is requested for that.
+	PolicyInterval time.Duration
 	// APIReader confirms the inputs of a removal without the cache.
 	APIReader client.Reader
 	// Nodes lets a scale-down remove cordoned Nodes first.
@@ -90,6 +93,16 @@ type Reconciler struct {
 	explainer     *stuck.Explainer
 	lastProbe     *lastProbe
 	sizeChecks    *risks.SizeChecks
+}
+
+// Init creates what the reconciles of all pools share, and returns r. [Reconciler.SetupWithManager] calls it.
+func (r *Reconciler) Init() *Reconciler {
+	r.confirmations = &memo.Requests{}
+	r.lookups = &risks.Lookups{ClusterAPI: r.clusterAPI()}
+	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
+	r.lastProbe = &lastProbe{}
+	r.sizeChecks = &risks.SizeChecks{Client: r.Client}
+	return r
 }
 
 // reader returns the reader for the functions of package pool.
@@ -150,8 +163,8 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 	untilNextChange := requeue.AfterReconcile(started, r.Clock.Now(), d.Until(), d.NoticeExpiry)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilNextChange})
 	// Poll whether the admission policy for take-overs applies.
-	if o.DependsOnPolicy() && r.lastProbe != nil { // Polling is cheap only if the pools share its result.
-		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: policyInterval})
+	if o.DependsOnPolicy() { // Polling is cheap, because the pools share its result.
+		result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: r.PolicyInterval})
 	}
 
 	result.Priority = ptr.To(0) // A transition must not inherit the low priority of the initial list or a resync.

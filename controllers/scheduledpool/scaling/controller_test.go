@@ -46,7 +46,7 @@ import (
 func withReaders(r Reconciler) *Reconciler {
 	r.APIReader = r.Client
 	r.Nodes = workloadtest.UnknownNodes{}
-	return &r
+	return r.Init()
 }
 
 // reconcileWithBrokenWebhook reconciles a pool that should be scaled, while every attempt to scale it fails.

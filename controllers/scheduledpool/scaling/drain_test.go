@@ -35,7 +35,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/risks"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -150,7 +149,6 @@ func TestEventNamesTheEditThatStartsADrain(t *testing.T) {
 func TestReconcileLeavesARolloutToClusterAPIOnlyIfTheControlPlaneNowAllowsItsDrain(t *testing.T) {
 	for isExternal, want := range map[bool]string{true: "1", false: "3"} {
 		p := newClosedPool(t, NewFixture(3).MD, Outdate)
-		p.lookups = &risks.Lookups{ClusterAPI: p.clusterAPI()}
 		p.setExternal(!isExternal)
 		p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(-time.Second))
 		p.g.Expect(p.settle()).To(Equal("3"))

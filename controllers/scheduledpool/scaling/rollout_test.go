@@ -108,9 +108,9 @@ func (f *rolloutFixture) newClient() client.WithWatch {
 // check computes and stores the conditions with a new reconciler, at a time after noon.
 func (f *rolloutFixture) check(after time.Duration) rollout {
 	o := f.Observe()
-	found, err := (&Reconciler{Client: f.newClient()}).checkRollout(f.t.Context(), o, Noon.Add(after))
+	found, err := withReaders(Reconciler{Client: f.newClient()}).checkRollout(f.t.Context(), o, Noon.Add(after))
 	NewWithT(f.t).Expect(errors.Is(err, f.listErr)).To(BeTrue(), "unexpected error: %v", err)
-	risk := risks.Condition(f.t.Context(), o, nil, found.gateRisk(o.Pool))
+	risk := risks.Condition(f.t.Context(), o, withReaders(Reconciler{Client: f.newClient()}).lookups, found.gateRisk(o.Pool))
 	conditions.Delete(f.MD, pool.ScheduleAtRiskCondition)
 	conditions.Delete(f.MD, pool.RolloutInterruptedCondition)
 	for _, c := range []*metav1.Condition{risk, found.condition} {
@@ -132,6 +132,7 @@ func (f *rolloutFixture) sleep() {
 	}
 	f.Machines = nil
 	r := Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(f.Now)}
+	r.Init()
 	request := ctrl.Request{NamespacedName: client.ObjectKeyFromObject(f.MD)}
 	for i := 0; i < 5 && *f.MD.Spec.Replicas > 0; i++ {
 		g.Expect(r.Reconcile(f.t.Context(), request)).Error().NotTo(HaveOccurred())

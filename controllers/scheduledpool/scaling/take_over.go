@@ -31,7 +31,7 @@ import (
 // With takeOver, the schedule sets the size of a pool even if a tool writes it, as long as the admission policy in
 // config/take-over is in effect. Without the policy, the pool is scheduled as if takeOver were not set.
 
-// policyInterval is the time between the checks of the policy, which the manager may not watch.
+// policyInterval is the manager's [Reconciler.PolicyInterval].
 const policyInterval = 30 * time.Second
 
 // isOrWasTakenOver reports whether the pool is taken over before or after a write, which must then leave the fields to their owners.
@@ -39,26 +39,21 @@ func isOrWasTakenOver(o *decide.Observed, d decide.Step) bool {
 	return d.TakenOver || o.Current.TakenOver
 }
 
-// lastProbe holds the latest result of [ownership.PolicyApplies] for any pool. A nil value holds none.
+// lastProbe holds the latest result of [ownership.PolicyApplies] for any pool.
 type lastProbe struct {
 	mu      sync.Mutex
 	applies bool
 	at      time.Time
 }
 
-func (l *lastProbe) confirms(applies bool, now time.Time) bool {
-	if l == nil {
-		return false
-	}
+// confirms reports whether the result is the given one, and younger than maxAge.
+func (l *lastProbe) confirms(applies bool, now time.Time, maxAge time.Duration) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.applies == applies && now.Sub(l.at).Abs() < policyInterval/2
+	return l.applies == applies && now.Sub(l.at).Abs() < maxAge
 }
 
 func (l *lastProbe) record(applies bool, now time.Time) {
-	if l == nil {
-		return
-	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.applies = applies
@@ -73,7 +68,7 @@ func (r *Reconciler) isTakeOverPolicyMissing(ctx context.Context, o *decide.Obse
 	}
 
 	expected := o.Current.TakenOver || !o.Pool.WasScheduled()
-	if r.lastProbe.confirms(expected, r.Clock.Now()) {
+	if r.lastProbe.confirms(expected, r.Clock.Now(), r.PolicyInterval/2) {
 		return !expected
 	}
 

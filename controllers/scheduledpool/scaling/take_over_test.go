@@ -39,7 +39,7 @@ func TestPolicyChecksShareOnlyResultsThatChangeNothing(t *testing.T) {
 	var failure error
 	probes := 0
 	now := clocktesting.NewFakePassiveClock(Noon)
-	r := Reconciler{Clock: now, lastProbe: &lastProbe{}, Client: NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+	r := Reconciler{Clock: now, PolicyInterval: policyInterval, lastProbe: &lastProbe{}, Client: NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
 		Patch: func(_ context.Context, _ client.WithWatch, o client.Object, _ client.Patch, options ...client.PatchOption) error {
 			g.Expect(options).To(ContainElement(client.DryRunAll))
 			probes++

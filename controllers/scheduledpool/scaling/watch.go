@@ -39,10 +39,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -53,11 +51,8 @@ import (
 
 // SetupWithManager registers one controller for MachineDeployments and one for MachinePools.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.confirmations = &memo.Requests{}
-	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
-	r.lastProbe = &lastProbe{}
-	r.sizeChecks = &risks.SizeChecks{Client: r.Client}
-	r.lookups = &risks.Lookups{ClusterAPI: r.clusterAPI()}
+	r.Init()
+	r.PolicyInterval = policyInterval
 
 	b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
 		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, scaledown.MachineChanged())))

@@ -85,6 +85,8 @@ type Reconciler struct {
 	LookupNodes report.LookupNodesFunc
 	// AwaitsNodes is set in the same way. It reports whether the unread Nodes of a Cluster are about to arrive.
 	AwaitsNodes func(client.ObjectKey) bool
+	// KnownOutage is set in the same way.
+	KnownOutage report.KnownOutageFunc
 	// Closer keeps new Pods off the Nodes without a Machine.
 	Closer leftbehind.Closer
 	// Recorder emits Events on ScheduledPools.
@@ -96,9 +98,6 @@ type Reconciler struct {
 	WatchFilterValue string
 	// VariableEnabled is true if the ClusterClass variable named schedule also affects the size of pools.
 	VariableEnabled bool
-
-	// knownOutage is optional.
-	knownOutage report.KnownOutageFunc
 
 	progress  status.Combiner
 	explainer *stuck.Explainer
@@ -130,7 +129,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	r.Nodes.Requests = r.requestsForNodesOf
 	r.Nodes.NodeChanged = predicate.Or(workload.SchedulabilityChanged(), machineOfNodeChanged)
 	r.AwaitsNodes = r.Nodes.Clusters.AwaitsNodes
-	r.knownOutage = r.Nodes.Clusters.KnownOutage
+	r.KnownOutage = r.Nodes.Clusters.KnownOutage
 	r.explainer = stuck.NewExplainer(r.Client, mgr.GetAPIReader())
 	r.ListNodes = r.Nodes.List
 	r.ReadNode = r.Nodes.Cached
@@ -176,7 +175,7 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	now := r.Clock.Now()
 	observer, _ := r.observers.LoadOrStore(req.NamespacedName, &report.Observer{
-		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.knownOutage, LookupNodes: r.LookupNodes,
+		VariableEnabled: r.VariableEnabled, WatchFilterValue: r.WatchFilterValue, KnownOutage: r.KnownOutage, LookupNodes: r.LookupNodes,
 	})
 	seen, err := observer.(*report.Observer).Observe(ctx, pool.Indexed(r.Client), sp, now)
 	if err != nil {

@@ -78,6 +78,7 @@ func newCluster() *clusterv1.Cluster {
 // still waiting for the Nodes to be listed.
 func restarted(c client.Client, nodesAreKnown bool) *Reconciler {
 	r := &Reconciler{Client: c, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(noon), VariableEnabled: true}
+	r.KnownOutage = workloadtest.NoOutage
 	r.ListNodes = workloadtest.UnknownNodes{}.List
 	r.AwaitsNodes = func(client.ObjectKey) bool { return true }
 	r.WhyUnschedulable = func(client.ObjectKey, string) (string, bool) {

@@ -137,7 +137,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
 		Evaluator: &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
-		KnownOutage: r.parent.knownOutage,
+		KnownOutage: r.parent.KnownOutage,
 	}
 
 	stored, _ := r.histories.Load(req.NamespacedName)

@@ -57,6 +57,7 @@ func TestSecondsObservesEachTransitionOfAPoolOnce(t *testing.T) {
 	clock := clocktesting.NewFakePassiveClock(monday)
 	c := fakeindex.NewClientBuilder(scheme).WithObjects(cluster, md).WithStatusSubresource(md).Build()
 	r := &scaling.Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clock}
+	r.Init()
 	totals := func() (all [4]float64) {
 		for i, edge := range []string{lateness.Activation, lateness.Cleanup} {
 			metric := &dto.Metric{}

@@ -25,7 +25,7 @@ import (
 )
 
 // Requests lets concurrent callers share equal requests to one API server. For example, the objects of one schedule
-// transition all read the same schedule. The zero value is ready to use. A nil Requests shares nothing.
+// transition all read the same schedule. The zero value is ready to use.
 type Requests struct {
 	reads Reads[readKey, runtime.Object]
 }
@@ -33,9 +33,6 @@ type Requests struct {
 // Reader returns a reader for typed objects. Each caller gets a read that started after its call, so the result is as
 // current as that of a request of its own.
 func (r *Requests) Reader(apiServer client.Reader) client.Reader {
-	if r == nil {
-		return apiServer
-	}
 	return sharedReader{apiServer, &r.reads}
 }
 

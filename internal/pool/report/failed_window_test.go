@@ -202,7 +202,7 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.observeAt(2*time.Hour, 2, 1)
 		}, true},
 		"a user cordons the usable Nodes": {func(f *fixture) {
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.observeAt(0, 2, 2)
 			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 2)
@@ -210,7 +210,7 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.g.Expect(conditions.Has(f.sp, v1alpha1.StalledCondition)).To(BeFalse())
 		}, false},
 		"a Node reboots during a long cordon": {func(f *fixture) {
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.observeAt(0, 2, 2)
 			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 2)
@@ -221,14 +221,14 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 			f.observeAt(3*time.Hour, 2, 2)
 		}, false},
 		"one Node is cordoned, and the other is lost": {func(f *fixture) {
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.observeAt(0, 2, 2)
 			f.cordon(0, "office-0", "office-1")
 			f.observeAt(time.Hour, 2, 1)
 			f.observeAt(2*time.Hour, 2, 1)
 		}, true},
 		"the Nodes join with a cordon": {func(f *fixture) {
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.observeAt(0, 2, 0)
 			f.cordon(5*time.Minute, "office-0", "office-1")
 			f.observeAt(5*time.Minute, 2, 2)
@@ -360,7 +360,7 @@ func TestStatusRemembersAWindowOnlyIfItEndsWithOverdueNodes(t *testing.T) {
 
 // startWithProviderError reports a start in which the provider has given up on a Machine.
 func (f *fixture) startWithProviderError() {
-	f.keptObserver = &Observer{}
+	f.keptObserver = f.newObserver()
 	f.setReadyMachines(1)
 	f.md.Status.ReadyReplicas = new(int32(0))
 	broken := f.machines[0]
@@ -409,7 +409,7 @@ func TestVerdictWarnsAboutAnInterruptedRolloutUntilAWindowHasItsNodes(t *testing
 
 func TestStatusRemembersTheFailedWindowOfEachPoolInALargeFleet(t *testing.T) {
 	f := newFleet(t, 300)
-	f.keptObserver = &Observer{}
+	f.keptObserver = f.newObserver()
 	for i := range f.pools {
 		f.set(i, 2, int32(i%3))
 	}

@@ -171,6 +171,9 @@ func (f *fixture) client() client.Client {
 	return objects.Build()
 }
 
+// newObserver returns an Observer that has only what it requires.
+func (f *fixture) newObserver() *Observer { return &Observer{KnownOutage: f.knownOutage} }
+
 func (f *fixture) observer() *Observer {
 	return cmp.Or(f.keptObserver, &Observer{WatchFilterValue: f.watchFilter, KnownOutage: f.knownOutage, LookupNodes: f.lookupNodes})
 }

@@ -168,7 +168,7 @@ func TestVerdictOnAnOmittedPoolHasItsOwnDeadline(t *testing.T) {
 
 func TestVerdictOnAPendingPoolDoesNotCountTheWaitOfAnother(t *testing.T) {
 	f := newFleet(t, 2)
-	f.keptObserver = &Observer{}
+	f.keptObserver = f.newObserver()
 	f.set(1, 2, 2)
 	f.verdicts()
 	ready := conditions.Get(f.sp, v1alpha1.ReadyCondition)

@@ -97,7 +97,7 @@ func TestStatusWarnsAboutAStoppedNodeWithoutAProviderIDThatIsNotDeleted(t *testi
 func TestStatusGivesAHostTimeToStopIfClusterAPILeavesItsNode(t *testing.T) {
 	f := newFixture(t)
 	f.keepsNodes = true
-	f.keptObserver = &Observer{}
+	f.keptObserver = f.newObserver()
 	f.nodes = []corev1.Node{readyNode("first", "office-abcde")}
 	f.update()
 	f.now = f.now.Add(leftbehind.StopTime - time.Second)

@@ -31,7 +31,7 @@ import (
 
 func TestStatusWarnsWhileItCannotNameAllPools(t *testing.T) {
 	f := newFixture(t)
-	seen, err := (&Observer{}).Observe(t.Context(), f.client(), f.sp, f.now)
+	seen, err := f.newObserver().Observe(t.Context(), f.client(), f.sp, f.now)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	update := func(pools int) (events []string) {
 		for len(seen.pools) < pools {

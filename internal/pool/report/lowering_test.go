@@ -129,14 +129,14 @@ func TestLoweringRepairsAShortageOnlyIfNoScheduleOpensOrCloses(t *testing.T) {
 		}, true},
 		"the window is moved while the manager is down": {func(f *fixture) {
 			f.missFirstWindow()
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.observeAt(2*time.Hour, 0, 0)
 		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			row.run(f)
 			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow != nil).To(Equal(row.failed))
 		})
@@ -147,7 +147,7 @@ func TestLoweringKeepsTheFailureOfAnotherWindowThatStillNeedsMoreNodes(t *testin
 	for name, hours := range map[string]string{"the window ends": "8-9", "the window is moved": "20-21"} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			*f.sp.Spec.Inside.Replicas = 1
 			peak := f.addPeak("8-9", 2)
 			f.missFirstWindow()

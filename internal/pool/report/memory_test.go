@@ -64,11 +64,11 @@ func TestObserverDecidesAPoolAgainOnlyIfAnInputHasChanged(t *testing.T) {
 			f.md.UID = "office"
 			f.now = morning.Add(time.Hour)
 			f.storeDecision()
-			observer := &Observer{}
+			observer := f.newObserver()
 			before, _ := f.observeWith(observer)
 			c.change(f)
 			after, remembered := f.observeWith(observer)
-			_, fresh := f.observeWith(&Observer{})
+			_, fresh := f.observeWith(f.newObserver())
 			f.g.Expect(after == before).To(Equal(c.reused))
 			f.g.Expect(remembered).To(BeComparableTo(fresh))
 			f.g.Expect(after.decision.Time()).To(Equal(f.now))
@@ -81,7 +81,7 @@ func TestObserverDoesNotRememberADecisionThatIsStillToBeApplied(t *testing.T) {
 	f.md.UID = "office"
 	f.storeDecision()
 	f.now = evening
-	observer := &Observer{}
+	observer := f.newObserver()
 	first, _ := f.observeWith(observer)
 	second, _ := f.observeWith(observer)
 	f.g.Expect(second).NotTo(BeIdenticalTo(first))

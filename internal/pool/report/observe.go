@@ -133,8 +133,8 @@ type Observer struct {
 	VariableEnabled bool
 	// WatchFilterValue is the manager's watch filter. Pools and Clusters without that label are reported.
 	WatchFilterValue string
-	// KnownOutage and LookupNodes are optional.
-	KnownOutage KnownOutageFunc
+	KnownOutage      KnownOutageFunc
+	// LookupNodes is optional.
 	LookupNodes LookupNodesFunc
 
 	memory   memory
@@ -239,8 +239,8 @@ type Reader struct {
 	VariableEnabled  bool
 	WhyUnschedulable WhyUnschedulableFunc
 	ReadNode         ReadNodeFunc
-	// KnownOutage and LookupNodes are optional.
-	KnownOutage KnownOutageFunc
+	KnownOutage      KnownOutageFunc
+	// LookupNodes is optional.
 	LookupNodes LookupNodesFunc
 	// Explainer is optional. If it is set, Read also returns the time after which its message can change, or zero.
 	Explainer *stuck.Explainer

@@ -29,9 +29,9 @@ import (
 // KnownOutageFunc explains why the manager's own connection to a Cluster fails, or returns "". It must not connect.
 type KnownOutageFunc func(ctx context.Context, cluster client.ObjectKey) string
 
-// describe returns a sentence about the failure, or "". A Cluster that is being created or deleted has no outage. f may be nil.
+// describe returns a sentence about the failure, or "". A Cluster that is being created or deleted has no outage.
 func (f KnownOutageFunc) describe(ctx context.Context, cluster *clusterv1.Cluster) string {
-	if f == nil || !capi.ShouldAnswer(cluster) {
+	if !capi.ShouldAnswer(cluster) {
 		return ""
 	}
 	cause := f(ctx, client.ObjectKeyFromObject(cluster))

@@ -74,7 +74,7 @@ func (f *bootingFleet) runUntil(end time.Time) {
 			times = append(times, f.scale(p), p.readyAt)
 		}
 		f.update()
-		seen, err := (&Observer{}).Observe(f.t.Context(), f.client(), f.sp, f.now)
+		seen, err := f.newObserver().Observe(f.t.Context(), f.client(), f.sp, f.now)
 		f.g.Expect(err).NotTo(HaveOccurred())
 		for _, start := range f.timer.Update(seen, f.now) {
 			i, _ := strconv.Atoi(start.Pool.GetName())

@@ -132,7 +132,7 @@ func TestVerdictCoversTheFaultsThatReadyOmits(t *testing.T) {
 
 func TestVerdictTimesAPendingPoolWhileAnotherPoolSetsTheReasonOfReady(t *testing.T) {
 	f := newFixture(t)
-	f.keptObserver = &Observer{}
+	f.keptObserver = f.newObserver()
 	f.now = evening
 	f.sp.Spec.MachineDeployment = ""
 	f.sp.Spec.Selector = &metav1.LabelSelector{MatchLabels: map[string]string{"env": "dev"}}
@@ -165,7 +165,7 @@ func TestPausedScheduledPoolUpdatesOnlyItsVerdictsAndSizes(t *testing.T) {
 	setCondition(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason, "")
 	frozen := f.sp.DeepCopy().Status.Conditions
 	updateAt := func(now time.Time) (next time.Time) {
-		seen, err := (&Observer{}).Observe(t.Context(), f.client(), f.sp, now)
+		seen, err := f.newObserver().Observe(t.Context(), f.client(), f.sp, now)
 		f.g.Expect(err).NotTo(HaveOccurred())
 		return ComputePausedStatus(seen, now)
 	}
@@ -188,7 +188,7 @@ func TestPausedScheduledPoolForgetsAnExcessThatHasEnded(t *testing.T) {
 	f.sp.Annotations = map[string]string{clusterv1.PausedAnnotation: ""}
 	setCondition(f.sp, v1alpha1.PausedCondition, metav1.ConditionTrue, clusterv1.PausedReason, "")
 	f.sleep()
-	seen, err := (&Observer{}).Observe(t.Context(), f.client(), f.sp, evening)
+	seen, err := f.newObserver().Observe(t.Context(), f.client(), f.sp, evening)
 	f.g.Expect(err).NotTo(HaveOccurred())
 	ComputePausedStatus(seen, evening)
 	f.g.Expect(f.verdict()).To(Equal("Warning/SchedulePaused"))
@@ -271,7 +271,7 @@ func TestReadVariablesJudgesAPoolWithoutAScheduledPool(t *testing.T) {
 			test.change(f)
 			reader := Reader{
 				Evaluator: &schedules.Evaluator{Reader: f.client(), Now: f.now}, VariableEnabled: true,
-				WhyUnschedulable: f.whyUnschedulable, ReadNode: f.readNode,
+				WhyUnschedulable: f.whyUnschedulable, ReadNode: f.readNode, KnownOutage: f.knownOutage,
 			}
 			found, err := reader.ReadVariables(t.Context(), pool.Of(f.md), f.cluster, History{Last: v1alpha1.PoolStatus{Outcome: &v1alpha1.Outcome{WantedNodes: 2}}})
 			f.g.Expect(err).NotTo(HaveOccurred())

@@ -37,6 +37,9 @@ func (UnknownNodes) List(client.ObjectKey) (nodes []corev1.Node, known bool) {
 	return nil, false
 }
 
+// NoOutage is the KnownOutage function of a manager whose connections all work.
+func NoOutage(context.Context, client.ObjectKey) string { return "" }
+
 // NoPendingGates is the PendingGates function of a manager without NodeGates.
 func NoPendingGates(context.Context, *clusterv1.Cluster, *corev1.Node) ([]string, error) {
 	return nil, nil

@@ -54,7 +54,7 @@ type Observer struct {
 	Losses Losses
 	// Drainer reads the Nodes and Pods of workload clusters.
 	Drainer *drain.Drainer
-	// Explainer is optional.
+	// Explainer quotes the provider of a Machine that is stuck.
 	Explainer *stuck.Explainer
 	// WatchFilterValue is the value of the watch-filter label that a ScheduledMachine must have, or empty.
 	WatchFilterValue string

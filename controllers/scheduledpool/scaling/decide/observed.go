@@ -35,7 +35,7 @@ type Observed struct {
 	Machines []clusterv1.Machine
 	Sources  []sizing.Source
 	Now      time.Time
-	// CachedNode returns a Node of the workload cluster if it is known. The function may be nil.
+	// CachedNode returns a Node of the workload cluster if it is known.
 	CachedNode func(name string) (node *corev1.Node, known bool)
 
 	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other

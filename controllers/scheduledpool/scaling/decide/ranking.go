@@ -164,10 +164,6 @@ func (o *Observed) compareByDeletionOrder(a, b *clusterv1.Machine) int {
 // readNodes judges the Node of each member as the pool's status does. It reads the protection of a cordoned Node from that
 // Node, because a scale-down without a notice or an idle wait records none.
 func (o *Observed) readNodes(members []Member) {
-	if o.CachedNode == nil {
-		return
-	}
-
 	for i := range members {
 		m := &members[i]
 		node, known := o.CachedNode(m.Machine.Status.NodeRef.Name)

@@ -37,17 +37,13 @@ import (
 const LookupInterval = 5 * time.Minute
 
 // Lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
-// answer until the next lookup. A nil value gives only negative answers.
+// answer until the next lookup.
 type Lookups struct {
 	ClusterAPI drain.ClusterAPI
 	results    memo.Cache[string, any]
 }
 
-func lookUp[T any](ctx context.Context, l *Lookups, subject string, read func() (T, error)) (result T) {
-	if l == nil {
-		return result
-	}
-
+func lookUp[T any](ctx context.Context, l *Lookups, subject string, read func() (T, error)) T {
 	l.results.Expire(time.Now(), LookupInterval)
 	found, _ := l.results.Get(subject, func() (any, error) {
 		value, err := read()

@@ -89,7 +89,7 @@ type PoolKey struct {
 	client.ObjectKey
 }
 
-// SizeChecks holds the latest check of each pool that a schedule holds at another size. A nil value checks nothing.
+// SizeChecks holds the latest check of each pool that a schedule holds at another size.
 type SizeChecks struct {
 	Client client.Writer
 	latest sync.Map // From PoolKey to sizeCheck.
@@ -99,7 +99,7 @@ type SizeChecks struct {
 // for each size, and repeats it every LookupInterval until the size is accepted.
 func (s *SizeChecks) Rejection(ctx context.Context, o *decide.Observed) string {
 	key := PoolKey{o.Pool.Kind(), client.ObjectKeyFromObject(o.Pool)}
-	if s == nil || !hasUnvalidatedSize(o) {
+	if !hasUnvalidatedSize(o) {
 		s.Forget(key)
 		return ""
 	}
@@ -137,7 +137,5 @@ func (s *SizeChecks) repeat(ctx context.Context, o *decide.Observed, check sizeC
 
 // Forget drops the check of a pool.
 func (s *SizeChecks) Forget(key PoolKey) {
-	if s != nil {
-		s.latest.Delete(key)
-	}
+	s.latest.Delete(key)
 }

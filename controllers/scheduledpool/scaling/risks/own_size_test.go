@@ -38,7 +38,7 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 	g, f := NewWithT(t), TakenOver(nil).WithBounds("1", "4")
 	expectRisk := func(remedy string) {
 		t.Helper()
-		risk := Condition(t.Context(), f.Observe(), nil, "")
+		risk := Condition(t.Context(), f.Observe(), emptyLookups(), "")
 		g.Expect(risk).To(HaveField("Message", MatchRegexp(`minimum "2" and the maximum "0".*`+remedy)))
 		g.Expect(health.RuleOf(risk.Reason).Health).To(Equal(health.Problem))
 	}
@@ -56,7 +56,7 @@ func TestRiskConditionReportsInvalidOwnBoundsAtNightAndByDay(t *testing.T) {
 	expectRisk("set the annotation " + sizing.SavedBoundsAnnotation)
 
 	f.MD.Annotations[sizing.SavedBoundsAnnotation] = `{"min":"2","max":"4"}`
-	g.Expect(Condition(t.Context(), f.Observe(), nil, "")).To(BeNil())
+	g.Expect(Condition(t.Context(), f.Observe(), emptyLookups(), "")).To(BeNil())
 	f.Transition(schedule.On)
 	g.Expect(f.Settle()).To(Equal("3 in 2-4"))
 }

@@ -116,8 +116,7 @@ func TestClusterDrainRiskIgnoresAReadOfTheControlPlaneFromBeforeItsStart(t *test
 	g.Expect(l.object(t.Context(), f.Cluster.Namespace, hosted)).NotTo(BeNil(), "the check of the version reads it")
 
 	controlPlane.Object["status"] = map[string]any{"externalManagedControlPlane": true}
-	l.Live = lookupsOf(controlPlane).Live
-	l.ClusterAPI.APIReader = l.Live
+	l.ClusterAPI.APIReader = lookupsOf(controlPlane).ClusterAPI.APIReader
 	f.Cluster.Status.Conditions = controlPlaneConditions(clusterv1.NoReplicasReason, metav1.ConditionTrue)
 	g.Expect(clusterDrainRisk(t.Context(), asMachinePool(f), l)).To(BeEmpty())
 }

@@ -196,7 +196,7 @@ func capacityRisks(ctx context.Context, o *decide.Observed, l *Lookups) (missing
 	}
 	message := fmt.Sprintf("The window opens with 0 replicas, so the cluster-autoscaler creates the first Node and must not run on this pool. "+
 		"It also needs the capacity of a Node: add the annotations %[1]scpu and %[1]smemory", capacityPrefix)
-	readFailed := l != nil && l.infrastructure(ctx, o.Pool) == nil
+	readFailed := l.infrastructure(ctx, o.Pool) == nil
 	if readFailed {
 		return "", message + ", unless the infrastructure template reports it. The manager cannot read that template"
 	}

@@ -113,15 +113,24 @@ func TestRiskConditionWarnsUntilTheRemedyIsApplied(t *testing.T) {
 			g, f := NewWithT(t), NewFixture(1)
 			f.InTopology(AlwaysFive)
 			f.MD.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = ptr.To[int32](600)
+			template := clusterv1.ContractVersionedObjectReference{APIGroup: templateKind.Group, Kind: templateKind.Kind, Name: "large"}
+			f.MD.Spec.Template.Spec.InfrastructureRef = template
+			l := lookupsOf(objectOf(template))
 			row.cause(f)
-			g.Expect(Condition(t.Context(), f.Observe(), nil, "")).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
+			g.Expect(Condition(t.Context(), f.Observe(), l, "")).To(And(HaveField("Reason", reason), HaveField("Message", ContainSubstring(row.message))))
 			row.remedy(f)
-			g.Expect(Condition(t.Context(), f.Observe(), nil, "")).To(BeNil())
+			g.Expect(Condition(t.Context(), f.Observe(), l, "")).To(BeNil())
 		})
 	}
 }
 
 var templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.io", Version: "v1", Kind: "HostMachineTemplate"}
+
+// emptyLookups finds no objects.
+func emptyLookups() *Lookups {
+	c := NewClientBuilder().Build()
+	return &Lookups{ClusterAPI: drain.ClusterAPI{Client: c, APIReader: c}}
+}
 
 func lookupsOf(o client.Object) *Lookups {
 	kind := o.GetObjectKind().GroupVersionKind()

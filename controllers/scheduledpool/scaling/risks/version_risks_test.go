@@ -74,14 +74,14 @@ func TestVersionSkewRiskAppearsIfACheckOfClusterAPIWouldFail(t *testing.T) {
 				f.InTopology("")
 				f.Cluster.Spec.Topology.Version = row.topology
 			}
-			NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), nil)).To(MatchRegexp(row.want))
+			NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), emptyLookups())).To(MatchRegexp(row.want))
 		})
 	}
 }
 
 func TestVersionSkewRiskAppearsWithTheFirstUpgradedControlPlaneMachine(t *testing.T) {
 	f := newVersionFixture(kubeadmTemplate, "v1.36.3", "v1.37.0")
-	NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), nil)).To(ContainSubstring("its Cluster has v1.37.0"))
+	NewWithT(t).Expect(versionSkewRisk(t.Context(), f.Observe(), emptyLookups())).To(ContainSubstring("its Cluster has v1.37.0"))
 }
 
 func TestVersionSkewRiskPollsTheControlPlaneOnlyIfTheClusterReportsNoVersion(t *testing.T) {
@@ -127,6 +127,6 @@ func TestUpgradeOfATopologyIsAVersionSkewOnlyIfItLeavesThePoolBehind(t *testing.
 		}
 		f.Cluster.Spec.Topology.Version = "v1.37.0"
 		f.Cluster.Spec.Topology.Workers.MachineDeployments = entries
-		NewWithT(t).Expect(Condition(t.Context(), f.Observe(), nil, "")).To(HaveField("Reason", row.want), "%v", row)
+		NewWithT(t).Expect(Condition(t.Context(), f.Observe(), emptyLookups(), "")).To(HaveField("Reason", row.want), "%v", row)
 	}
 }

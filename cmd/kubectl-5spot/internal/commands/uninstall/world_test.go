@@ -333,6 +333,7 @@ func (w *world) runManager() {
 		},
 	})
 	scaler := &scaling.Reconciler{Client: c, APIReader: c, Nodes: workloadtest.UnknownNodes{}, Recorder: &record.FakeRecorder{}, Clock: clock.RealClock{}, SettlingTime: time.Minute}
+	scaler.Init()
 	before := w.deployments()
 	for range 3 {
 		for _, md := range before {
