@@ -77,6 +77,7 @@ var conditionSections = []section{{
 	text:  "### NodeTainted",
 	id:    "Reasons of NodeTainted and TaintOwnershipConflict",
 	block: "TaintsAppliedReason",
+	add:   []string{"StartupKeyDeclaredReason"},
 	omit:  []string{"NoConflictReason"},
 }, {
 	text: "### TaintOwnershipConflict",

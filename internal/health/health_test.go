@@ -156,7 +156,7 @@ func TestJudgeObjectWarnsAboutADeclaredStartupKey(t *testing.T) {
 	declared := []v1alpha1.NodeTaint{{Key: "gpu"}, {Key: "node.cilium.io/agent-not-ready"}}
 	ready := []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.PoolAtSizeReason}}
 	inherited := metav1.Condition{
-		Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason, Message: taints.DescribeStartupKey(declared),
+		Type: v1alpha1.NodeTaintedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.StartupKeyDeclaredReason, Message: taints.DescribeStartupKey(declared),
 	}
 	for _, o := range []conditions.Getter{
 		&v1alpha1.ScheduledMachine{Status: v1alpha1.ScheduledMachineStatus{Conditions: []metav1.Condition{ready[0], inherited}}},

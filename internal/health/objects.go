@@ -17,7 +17,6 @@ limitations under the License.
 package health
 
 import (
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -74,8 +73,8 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 	f = f.WithFailedWindow(sm.Status.LastFailedWindow, readyOf(sm), sm.Status.Outcome)
 	f.Raise(OfDeclaredTaints(sm.Spec.NodeTaints))
 	tainted := ptr.Deref(conditions.Get(sm, v1alpha1.NodeTaintedCondition), metav1.Condition{})
-	if strings.Contains(tainted.Message, taints.StartupKeyAdvice) { // The key can also come from a pool or the Cluster.
-		f.Raise(Of(v1alpha1.StartupKeyDeclaredReason, tainted.Message))
+	if tainted.Reason == v1alpha1.StartupKeyDeclaredReason { // The key can also come from a pool or the Cluster.
+		f.Raise(Of(tainted.Reason, tainted.Message))
 	}
 
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil

@@ -59,6 +59,7 @@ func TestOmitStartupKeysNamesTheKeyInTheAppliedMessage(t *testing.T) {
 	in.Taints = append(in.Taints, v1alpha1.NodeTaint{Key: "node.cilium.io/agent-not-ready", Effect: "NoSchedule"})
 	in.OmitStartupKeys()
 	g.Expect(in.Taints).To(Equal(fixtures.Input().Taints))
+	g.Expect(in.HasStartupKey).To(BeTrue())
 	g.Expect(in.AppliedMessage).To(HavePrefix("The taint node.cilium.io/agent-not-ready in nodeTaints is not applied. "))
 }
 

@@ -121,7 +121,7 @@ func holdCause(in decide.Input, d decide.Decision, r Report) string {
 	switch {
 	case tainted.Reason == v1alpha1.NodeNotReadyReason:
 		return tainted.Message + ". Check that the Pods that the Node needs to become Ready, such as those of the CNI, tolerate the pending taint"
-	case tainted.Reason != v1alpha1.TaintsAppliedReason: // NodeTainted already explains why a declared taint is missing.
+	case tainted.Status != metav1.ConditionTrue: // NodeTainted already explains why a declared taint is missing.
 		return tainted.Message
 	case !r.Seen: // Only the Node shows what it waits for.
 		return lastCause(in)

@@ -61,7 +61,11 @@ func nodeTainted(in decide.Input, o Outcome) *metav1.Condition {
 		return notTainted(v1alpha1.NodeNotReadyReason, fmt.Sprintf("Node %s is not Ready; the declared taints will be applied when it becomes Ready", d.Node.Name))
 	case d.Plan.Complete() && isUndisputed:
 		message := strings.Trim(in.AppliedMessage+". "+annotationProblem(d.Node), ". ") // Either part can be empty.
-		return condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, v1alpha1.TaintsAppliedReason, message)
+		reason := v1alpha1.TaintsAppliedReason
+		if in.HasStartupKey {
+			reason = v1alpha1.StartupKeyDeclaredReason
+		}
+		return condition(v1alpha1.NodeTaintedCondition, metav1.ConditionTrue, reason, message)
 	case len(conflicts) == 0: // The plan's conflicts end once Cluster API has propagated the Machine's taints.
 		return unknown(v1alpha1.TaintsNotObservedReason, fmt.Sprintf("Cluster API has not updated the taints of Node %s from the Machine's spec.taints yet", d.Node.Name))
 	default:

@@ -77,6 +77,10 @@ func TestOfReportsProblemsThatThePlanDoesNotShow(t *testing.T) {
 		"the declared taints are invalid": {func(in *decide.Input, _ *report.Outcome) {
 			in.Invalid = fixtures.Invalid
 		}, "False/" + v1alpha1.InvalidTaintsReason, "key: Required value", false},
+		"a declared key belongs to a gate": {func(in *decide.Input, _ *report.Outcome) {
+			in.Taints = append(in.Taints, v1alpha1.NodeTaint{Key: "example.com/not-ready", Effect: "NoSchedule"})
+			in.OmitStartupKeys()
+		}, "True/" + v1alpha1.StartupKeyDeclaredReason, "example.com/not-ready in nodeTaints is not applied", false},
 		"a taint is declared with two values": {func(in *decide.Input, _ *report.Outcome) {
 			in.Clashes = []taints.Conflict{{Key: "workload", Effect: "NoSchedule", Reason: taints.DeclaredTwice}}
 		}, "False/TaintOwnershipConflict", "workload", true},
