@@ -21,6 +21,9 @@ import (
 	"path/filepath"
 	"regexp"
 	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // podNetnsName matches the names that containerd and CRI-O give to Pod network namespaces. The same
@@ -57,9 +60,6 @@ func (s *Server) Bypassed(netns string) int {
 }
 
 // AttachedSandboxes returns the IDs of the Pod sandboxes for which the agent has recorded a CNI ADD request.
-func (s *Server) AttachedSandboxes() (ids []string) {
-	for _, a := range (&store{dir: s.Dir, log: s.Log}).all() {
-		ids = append(ids, a.ContainerID)
-	}
-	return ids
+func (s *Server) AttachedSandboxes() []string {
+	return lists.Map((&store{dir: s.Dir, log: s.Log}).all(), func(a socket.Attachment) string { return a.ContainerID })
 }

@@ -37,6 +37,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // Aether's objects form an ApplySet, a format that other tools understand too. Each member has a label
@@ -96,12 +97,7 @@ func sourceHash(o client.Object) string { return o.GetAnnotations()[v1alpha1.Sou
 
 // appliedEntry returns this controller's managedFields entry, or an empty entry if there is none.
 func appliedEntry(o client.Object) metav1.ManagedFieldsEntry {
-	for _, entry := range o.GetManagedFields() {
-		if isAppliedEntry(entry) {
-			return entry
-		}
-	}
-	return metav1.ManagedFieldsEntry{}
+	return lists.First(o.GetManagedFields(), isAppliedEntry)
 }
 
 func isAppliedEntry(entry metav1.ManagedFieldsEntry) bool {

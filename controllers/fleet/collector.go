@@ -33,6 +33,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -163,11 +164,7 @@ func (c *Collector) takeSample(ctx context.Context) *sample {
 
 // gaugesByState returns one gauge for each state, including states with a count of zero.
 func gaugesByState[S ~string](desc *prometheus.Desc, counts map[S]int, states []S) []prometheus.Metric {
-	metrics := make([]prometheus.Metric, len(states))
-	for i, state := range states {
-		metrics[i] = gauge(desc, float64(counts[state]), string(state))
-	}
-	return metrics
+	return lists.Map(states, func(state S) prometheus.Metric { return gauge(desc, float64(counts[state]), string(state)) })
 }
 
 func gauge(desc *prometheus.Desc, value float64, labels ...string) prometheus.Metric {

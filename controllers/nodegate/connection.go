@@ -36,6 +36,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/events"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
@@ -178,10 +179,7 @@ func (conn *connection) hasSynced(g *runningGate) bool {
 
 // listDaemonSets returns the cluster's DaemonSets, sorted by namespace and name.
 func (conn *connection) listDaemonSets() []*appsv1.DaemonSet {
-	var all []*appsv1.DaemonSet
-	for _, item := range conn.daemonSets.Store.List() {
-		all = append(all, item.(*appsv1.DaemonSet))
-	}
+	all := lists.Map(conn.daemonSets.Store.List(), func(item any) *appsv1.DaemonSet { return item.(*appsv1.DaemonSet) })
 	slices.SortFunc(all, func(a, b *appsv1.DaemonSet) int {
 		return cmp.Or(cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})

@@ -35,6 +35,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -122,12 +123,7 @@ func (c *gatedCluster) setGates(cluster *clusterv1.Cluster, selections []selecti
 
 // gateWithKey returns the gate that manages a taint key, or nil. The caller must hold the lock.
 func (c *gatedCluster) gateWithKey(key gate.Key) *runningGate {
-	for _, g := range c.gates {
-		if g.policy.Key == key {
-			return g
-		}
-	}
-	return nil
+	return lists.First(c.gates, func(g *runningGate) bool { return g.policy.Key == key })
 }
 
 // refresh matches the gates to the cluster's DaemonSets, adjusts the watches and enqueues all Nodes. Until

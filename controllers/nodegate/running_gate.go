@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // runningGate is the state of one NodeGate in one workload cluster.
@@ -121,10 +122,7 @@ func (g *runningGate) matchDaemonSets(all []*appsv1.DaemonSet) {
 	g.daemonSets = nil
 	g.notFound = nil
 	g.clusterDaemonSets = all
-	var required []string
-	for _, c := range g.policy.Conditions {
-		required = append(required, c.Type+"="+string(c.Status))
-	}
+	required := lists.Map(g.policy.Conditions, func(c v1alpha1.NodeGateCondition) string { return c.Type + "=" + string(c.Status) })
 
 	for i, entry := range g.object.Spec.DaemonSets {
 		before := len(g.daemonSets)

@@ -37,6 +37,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // clusterList is the content of NodeGateClustersAnnotation. It maps the name of each Cluster that may have the
@@ -67,10 +68,7 @@ func (l clusterList) has(cluster string) bool {
 
 // String formats the list for the annotation.
 func (l clusterList) String() string {
-	var entries []string
-	for _, name := range slices.Sorted(maps.Keys(l)) {
-		entries = append(entries, name+"="+l[name].Format(time.RFC3339))
-	}
+	entries := lists.Map(slices.Sorted(maps.Keys(l)), func(name string) string { return name + "=" + l[name].Format(time.RFC3339) })
 	return strings.Join(entries, ",")
 }
 

@@ -30,6 +30,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -52,11 +53,8 @@ func (r *Reconciler) countUsers(ctx context.Context, shared client.ObjectKey) (u
 }
 
 // referencedSchedules maps an object to the SharedSchedules that it uses.
-func referencedSchedules(_ context.Context, o client.Object) (requests []reconcile.Request) {
-	for _, key := range referencesOf(o) {
-		requests = append(requests, reconcile.Request{NamespacedName: key})
-	}
-	return requests
+func referencedSchedules(_ context.Context, o client.Object) []reconcile.Request {
+	return lists.Map(referencesOf(o), func(key client.ObjectKey) reconcile.Request { return reconcile.Request{NamespacedName: key} })
 }
 
 // referencesChanged passes the events in which an object starts or stops using a SharedSchedule.

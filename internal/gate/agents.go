@@ -29,6 +29,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -72,14 +73,10 @@ func (k Key) Blocks(pod *corev1.Pod, node *corev1.Node) bool {
 
 // lastingTaints returns the taints that reserve a Node for certain Pods.
 func lastingTaints(node *corev1.Node) []corev1.Taint {
-	var lasting []corev1.Taint
-	for _, t := range node.Spec.Taints {
+	return lists.Filter(node.Spec.Taints, func(t corev1.Taint) bool {
 		goesAway := mayBeTemporary(node, t) || t.Key == TaintKey
-		if !goesAway && blocksScheduling(&t) {
-			lasting = append(lasting, t)
-		}
-	}
-	return lasting
+		return !goesAway && blocksScheduling(&t)
+	})
 }
 
 // MatchesDaemonSet reports whether an entry of a NodeGate's spec.daemonSets selects the DaemonSet. An invalid
@@ -246,10 +243,5 @@ func IsAgentReady(pod *corev1.Pod) bool {
 
 // Readiness returns the Pod's Ready condition, or the zero value if the kubelet has not set it yet.
 func Readiness(pod *corev1.Pod) corev1.PodCondition {
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodReady {
-			return c
-		}
-	}
-	return corev1.PodCondition{}
+	return lists.First(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady })
 }

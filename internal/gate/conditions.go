@@ -23,16 +23,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // conditionOf returns a condition of the Node, or the zero value if the Node lacks it.
 func conditionOf[T ~string](node *corev1.Node, conditionType T) corev1.NodeCondition {
-	for _, c := range node.Status.Conditions {
-		if string(c.Type) == string(conditionType) {
-			return c
-		}
-	}
-	return corev1.NodeCondition{}
+	return lists.First(node.Status.Conditions, func(c corev1.NodeCondition) bool { return string(c.Type) == string(conditionType) })
 }
 
 // IsUnreachable reports whether the Node's kubelet has stopped reporting, for example because the host is off.

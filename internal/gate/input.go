@@ -26,6 +26,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // Input holds everything that [Decide] needs to evaluate one Node.
@@ -109,13 +110,7 @@ func (in Input) Predates(agents []Agent) bool {
 
 // eligibleAgents returns the agents that should run on the Node.
 func (in Input) eligibleAgents() []Agent {
-	var eligible []Agent
-	for _, agent := range in.Agents {
-		if in.shouldRun(agent) {
-			eligible = append(eligible, agent)
-		}
-	}
-	return eligible
+	return lists.Filter(in.Agents, in.shouldRun)
 }
 
 // shouldRun reports whether an agent should run on the Node. Aether's guard asks only whether the DaemonSet

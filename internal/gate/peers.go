@@ -23,6 +23,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // placement holds the facts that determine which Pods a Node can accept.
@@ -34,10 +35,7 @@ type placement struct {
 
 // placementOf returns what [Store.HasReadyPeer] needs to tell whether one Node can take the Pods of another.
 func placementOf(node *corev1.Node) placement {
-	var names []string
-	for _, t := range lastingTaints(node) {
-		names = append(names, t.ToString())
-	}
+	names := lists.Map(lastingTaints(node), func(t corev1.Taint) string { return t.ToString() })
 
 	shuttingDown := slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || t.Key == v1alpha1.PoolClosingTaint })
 	refusesPods := shuttingDown || node.Spec.Unschedulable

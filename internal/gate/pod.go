@@ -26,6 +26,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // Pod holds the few facts about an agent Pod that a gate needs.
@@ -138,12 +140,10 @@ func PastFailure(pod *corev1.Pod) string {
 		}
 	}
 
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return c.Message
-		}
+	isUnscheduled := func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse
 	}
-	return ""
+	return lists.First(pod.Status.Conditions, isUnscheduled).Message
 }
 
 // PodFailure returns the error of the first container of a Pod that cannot run, or "".

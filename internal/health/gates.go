@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -32,13 +33,8 @@ const unlistedProblem = "status.problems has no room for the details. Fix the li
 
 // GateProblems returns the problems of a NodeGate in one Cluster. The entry of the Cluster supplies those that the
 // bounded list in the status omits.
-func GateProblems(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus) (all []v1alpha1.NodeGateProblem) {
-	for _, p := range g.Status.Problems {
-		if p.Cluster == entry.Name {
-			all = append(all, p)
-		}
-	}
-
+func GateProblems(g *v1alpha1.NodeGate, entry v1alpha1.NodeGateClusterStatus) []v1alpha1.NodeGateProblem {
+	all := lists.Filter(g.Status.Problems, func(p v1alpha1.NodeGateProblem) bool { return p.Cluster == entry.Name })
 	addIfOmitted := func(reason string, since metav1.Time) {
 		if !slices.ContainsFunc(all, func(p v1alpha1.NodeGateProblem) bool { return p.Reason == reason }) {
 			all = append(all, v1alpha1.NodeGateProblem{Cluster: entry.Name, Reason: reason, Since: since, Message: unlistedProblem})

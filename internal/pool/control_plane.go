@@ -23,6 +23,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -86,10 +87,5 @@ func DescribeControlPlanes(pools ...Pool) string {
 	if len(pools) == 1 {
 		return message
 	}
-
-	var others []string
-	for _, p := range pools[1:] {
-		others = append(others, p.String())
-	}
-	return message + ". The same applies to " + status.JoinTruncated(others)
+	return message + ". The same applies to " + status.JoinTruncated(lists.Map(pools[1:], Pool.String))
 }

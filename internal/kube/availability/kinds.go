@@ -33,6 +33,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
 
@@ -98,12 +99,8 @@ func newKinds() kinds {
 
 // of returns the kind of a typed object or list, or nil if it is not one of these kinds.
 func (all kinds) of(o runtime.Object) *kind {
-	for _, k := range all {
-		if t := reflect.TypeOf(o); t == reflect.TypeOf(k.object) || t == reflect.TypeOf(k.list) {
-			return k
-		}
-	}
-	return nil
+	t := reflect.TypeOf(o)
+	return lists.First(all, func(k *kind) bool { return t == reflect.TypeOf(k.object) || t == reflect.TypeOf(k.list) })
 }
 
 func (all kinds) inParallel(do func(*kind)) {

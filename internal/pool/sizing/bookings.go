@@ -22,6 +22,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -39,13 +40,7 @@ func (s Source) WithBookings(all []*v1alpha1.Booking, now time.Time) Source {
 		return s
 	}
 
-	var windows []*v1alpha1.Booking
-	for _, b := range all {
-		if s.IsBookedBy(b.Spec) {
-			windows = append(windows, b)
-		}
-	}
-
+	windows := lists.Filter(all, func(b *v1alpha1.Booking) bool { return s.IsBookedBy(b.Spec) })
 	if len(windows) == 0 {
 		return s
 	}

@@ -25,6 +25,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // ManagerDrains returns the stored value of [Input.ManagerDrains].
@@ -72,15 +73,15 @@ func (d Decision) WithRequestedTimeout(limit scaledown.DrainLimit) scaledown.Dra
 // the API requires a timeout for it.
 func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 	// Gone has the schedules that were just deleted or disabled. A hibernation schedule is superseded by one with both sizes.
-	all := schedulesWith(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
+	all := lists.Filter(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
 	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
 	hadAsked := func(one seenSchedule) bool { return one.Asked > remaining }
 
 	switch {
 	case remaining == 0 && slices.ContainsFunc(all, hasTimeout):
-		return longestDrain(schedulesWith(all, hasTimeout))
+		return longestDrain(lists.Filter(all, hasTimeout))
 	case slices.ContainsFunc(all, hadAsked):
-		return longestDrain(schedulesWith(all, func(one seenSchedule) bool { return hasTimeout(one) || hadAsked(one) }))
+		return longestDrain(lists.Filter(all, func(one seenSchedule) bool { return hasTimeout(one) || hadAsked(one) }))
 	default: // For example, a user had added the replicas. There is no limit if any schedule sets none.
 		return longestDrain(all)
 	}
@@ -132,7 +133,7 @@ func (s State) latestDrainLimit() scaledown.DrainLimit {
 // withEditedTimeout updates a recorded limit to the timeouts that its schedules have now, so that an edit reaches a
 // running drain. [seen.withSchedules] stores a longer timeout at once, and a shorter one when the edit has settled.
 func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
-	current := longestDrain(schedulesWith(s.seen.Schedules, func(one seenSchedule) bool {
+	current := longestDrain(lists.Filter(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))
 

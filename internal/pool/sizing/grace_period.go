@@ -22,6 +22,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // Each replica gets one grace period, from the time at which the manager first sees that it is surplus. A later
@@ -150,11 +151,8 @@ func (in Input) withMaximumRestored() State {
 }
 
 // GraceStarts returns the starts of the running grace periods in the format of scaledown.Shutdown.Since, earliest first.
-func (s State) GraceStarts() (starts []string) {
-	for _, period := range s.runningPeriods() {
-		starts = append(starts, period.Start.UTC().Format(time.RFC3339))
-	}
-	return starts
+func (s State) GraceStarts() []string {
+	return lists.Map(s.runningPeriods(), func(period surplus) string { return period.Start.UTC().Format(time.RFC3339) })
 }
 
 // GraceEnd returns the next end of a grace period, or zero if there is none.

@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -57,10 +58,7 @@ func versionsOf(objects inputs.PoolObjects) []objectVersion {
 
 // revisionOf returns the hash that is stored on a pool. If its format changed, an upgrade would look like an edit.
 func revisionOf(versions []objectVersion) string {
-	texts := make([]string, len(versions))
-	for i, v := range versions {
-		texts[i] = string(v.uid) + "/" + strconv.FormatInt(v.generation, 10)
-	}
+	texts := lists.Map(versions, func(v objectVersion) string { return string(v.uid) + "/" + strconv.FormatInt(v.generation, 10) })
 	slices.Sort(texts)
 	return codec.Hash(strings.Join(texts, " "))
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // seen is the value of [SchedulesAnnotation]: what the manager knew about the schedules at its last write.
@@ -260,19 +261,10 @@ func (t Target) schedules() (all []seenSchedule) {
 
 // missingFrom returns the candidates whose names are not in the list.
 func missingFrom(list, candidates []seenSchedule) []seenSchedule {
-	return schedulesWith(candidates, func(one seenSchedule) bool {
+	return lists.Filter(candidates, func(one seenSchedule) bool {
 		_, found := findSchedule(list, one.Name)
 		return !found
 	})
-}
-
-func schedulesWith(all []seenSchedule, matches func(seenSchedule) bool) (found []seenSchedule) {
-	for _, one := range all {
-		if matches(one) {
-			found = append(found, one)
-		}
-	}
-	return found
 }
 
 func findSchedule(all []seenSchedule, name string) (seenSchedule, bool) {

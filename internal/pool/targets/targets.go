@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -97,11 +98,7 @@ type Result struct {
 
 // Names lists the targets for messages.
 func (r Result) Names() string {
-	names := make([]string, len(r.Targets))
-	for i, t := range r.Targets {
-		names[i] = t.String()
-	}
-	return status.JoinTruncated(names)
+	return status.JoinTruncated(lists.Map(r.Targets, (*Target).String))
 }
 
 // IsUnscheduled reports whether a Booking names no schedule, and its Cluster has none that it could extend. That is no

@@ -30,6 +30,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -76,11 +77,8 @@ func RecordedOn(machine *clusterv1.Machine) (c LabelsAndTaints) {
 }
 
 // NodeTaints returns the taints without their propagation.
-func (c LabelsAndTaints) NodeTaints() (list []v1alpha1.NodeTaint) {
-	for _, taint := range c.Taints {
-		list = append(list, nodeTaint(taint))
-	}
-	return list
+func (c LabelsAndTaints) NodeTaints() []v1alpha1.NodeTaint {
+	return lists.Map(c.Taints, nodeTaint)
 }
 
 // WithValues returns a copy of a Machine's taints in which each taint of the pool has its declared value, or else the

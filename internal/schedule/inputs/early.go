@@ -24,6 +24,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // If spec.startEarly is auto, measured startup times determine how early a Machine is created.
@@ -46,11 +47,7 @@ func EarlyStart(startEarly string, history []v1alpha1.MachineStart) time.Duratio
 		return defaultAutoEarlyStart
 	}
 
-	var durations []time.Duration
-	for _, start := range history {
-		durations = append(durations, start.Ready.Sub(start.Created.Time))
-	}
-
+	durations := lists.Map(history, func(start v1alpha1.MachineStart) time.Duration { return start.Ready.Sub(start.Created.Time) })
 	slices.Sort(durations)
 	estimate := durations[max(len(durations)-2, 0)] + time.Minute - 1
 	return min(max(estimate.Truncate(time.Minute), time.Minute), MaxAutoEarlyStart)

@@ -22,6 +22,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // hostIndex finds Nodes by their provider ID, and by the Machine in their annotation if that has another name.
@@ -57,13 +59,7 @@ func (c *Cache) ListNodes(key client.ObjectKey) ([]corev1.Node, error) {
 	if err != nil {
 		return nil, err
 	}
-
-	items := nodes.Store.List()
-	all := make([]corev1.Node, len(items))
-	for i, item := range items {
-		all[i] = *item.(*corev1.Node)
-	}
-	return all, nil
+	return lists.Map(nodes.Store.List(), func(item any) corev1.Node { return *item.(*corev1.Node) }), nil
 }
 
 // LookupNodes returns the cached Nodes whose name, provider ID or Machine is one of the keys. They must not be modified.

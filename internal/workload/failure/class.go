@@ -25,6 +25,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -89,12 +90,8 @@ func isCertificateError(err error) bool {
 // isRefusal includes all the ways in which a load balancer without a backend ends a connection. They alternate, so
 // separate classes would cause status writes.
 func isRefusal(err error) bool {
-	for _, ending := range []error{syscall.ECONNREFUSED, syscall.ECONNRESET, syscall.EPIPE, io.EOF, io.ErrUnexpectedEOF} {
-		if errors.Is(err, ending) {
-			return true
-		}
-	}
-	return utilnet.IsProbableEOF(err)
+	endings := []error{syscall.ECONNREFUSED, syscall.ECONNRESET, syscall.EPIPE, io.EOF, io.ErrUnexpectedEOF}
+	return slices.ContainsFunc(endings, func(ending error) bool { return errors.Is(err, ending) }) || utilnet.IsProbableEOF(err)
 }
 
 // Explain returns the problem and its remedy. secret is the name of the Cluster's kubeconfig Secret.

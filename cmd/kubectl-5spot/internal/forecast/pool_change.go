@@ -27,6 +27,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -125,12 +126,8 @@ func (c PoolChange) IsDraining() bool { return c.decision.IsDraining() }
 
 // InactiveSchedule returns the name of a ScheduledPool of the pool that is off, or "".
 func (c PoolChange) InactiveSchedule() string {
-	for _, s := range c.decision.Target.Sources {
-		if s.Name != "" && s.State.Wants == schedule.Off {
-			return s.Name
-		}
-	}
-	return ""
+	isOff := func(s sizing.Source) bool { return s.Name != "" && s.State.Wants == schedule.Off }
+	return lists.First(c.decision.Target.Sources, isOff).Name
 }
 
 func sizeOf(state sizing.State) v1alpha1.PoolSize {

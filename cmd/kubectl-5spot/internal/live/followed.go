@@ -35,6 +35,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
@@ -42,11 +43,7 @@ import (
 // ReadFollowedPool returns the named MachineDeployment of a ScheduledMachine's Cluster, or nil if it does not exist.
 func ReadFollowedPool(ctx context.Context, management Reader, sm *v1alpha1.ScheduledMachine, name string) (*clusterv1.MachineDeployment, error) {
 	objects, err := management.List(ctx, kinds.MachineDeployment, sm.Namespace, labels.Everything())
-	var candidates []pool.Pool
-	for _, o := range objects {
-		candidates = append(candidates, pool.Of(o))
-	}
-	return templates.Find(sm, name, candidates), err
+	return templates.Find(sm, name, lists.Map(objects, pool.Of)), err
 }
 
 // FollowedTaints returns the declared taints that a Node gets from the named pool. md and cluster may be nil. If the taints are

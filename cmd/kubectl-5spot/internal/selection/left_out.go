@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview"
 )
@@ -167,9 +168,5 @@ func (s Selection) remedyForLeftOut() string {
 }
 
 func describeAll(refs []Ref, namespace string) string {
-	var names []string
-	for _, ref := range refs {
-		names = append(names, ref.Describe(namespace))
-	}
-	return status.JoinTruncated(names)
+	return status.JoinTruncated(lists.Map(refs, func(ref Ref) string { return ref.Describe(namespace) }))
 }

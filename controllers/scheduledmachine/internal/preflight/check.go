@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -246,11 +247,7 @@ func (r *Checker) compareWithCluster(ctx context.Context, s Subject) []error {
 		findings = append(findings, warning{p})
 	}
 
-	domains := make([]string, len(s.Cluster.Status.FailureDomains))
-	for i, domain := range s.Cluster.Status.FailureDomains {
-		domains[i] = domain.Name
-	}
-
+	domains := lists.Map(s.Cluster.Status.FailureDomains, func(domain clusterv1.FailureDomain) string { return domain.Name })
 	name := s.spec().FailureDomain
 	canCheckDomain := name != "" && len(domains) > 0
 	if canCheckDomain && !slices.Contains(domains, name) {

@@ -26,10 +26,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/cli-runtime/pkg/printers"
+	"k8s.io/cli-runtime/pkg/resource"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 )
 
@@ -86,11 +88,7 @@ func convertFiles(cmd *cobra.Command, files []string) ([]*unstructured.Unstructu
 		return nil, errors.New("the input has no objects: if it comes from kubectl get, check the namespace or add --all-namespaces")
 	}
 
-	objects := make([]*unstructured.Unstructured, len(infos))
-	for i, info := range infos {
-		objects[i] = info.Object.(*unstructured.Unstructured)
-	}
-
+	objects := lists.Map(infos, func(info *resource.Info) *unstructured.Unstructured { return info.Object.(*unstructured.Unstructured) })
 	warnings, err := Objects(objects, validateConverted)
 	for _, warning := range warnings {
 		cmd.PrintErrln("Warning:", printable.Text(warning))

@@ -22,15 +22,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // addUntolerated adds the workloads that do not tolerate declared taints to each explanation, as its last sections.
 func addUntolerated(ctx context.Context, management live.Reader, all []explanation) {
-	targets := make([][]tolerations.Target, len(all))
-	for i, e := range all {
-		targets[i] = e.taintTargets
-	}
-
+	targets := lists.Map(all, func(e explanation) []tolerations.Target { return e.taintTargets })
 	for i, reports := range management.CheckTolerations(ctx, targets) {
 		e := &all[i]
 		e.Untolerated = reports

@@ -29,6 +29,8 @@ import (
 	ics "github.com/arran4/golang-ical"
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // maxLines limits the memory that parsing needs. A typical file of 10 MiB has about 300,000 lines.
@@ -58,23 +60,13 @@ type property struct {
 }
 
 // all returns the properties that have one of the given names.
-func (c *component) all(names ...string) (found []property) {
-	for _, p := range c.properties {
-		if slices.Contains(names, p.name) {
-			found = append(found, p)
-		}
-	}
-	return found
+func (c *component) all(names ...string) []property {
+	return lists.Filter(c.properties, func(p property) bool { return slices.Contains(names, p.name) })
 }
 
 // first returns the first property with the given name. Its value is empty if there is none.
 func (c *component) first(name string) property {
-	for _, p := range c.properties {
-		if p.name == name {
-			return p
-		}
-	}
-	return property{}
+	return lists.First(c.properties, func(p property) bool { return p.name == name })
 }
 
 // unfoldLines yields each content line with the number of the line at which it begins, and joins folded (continued)

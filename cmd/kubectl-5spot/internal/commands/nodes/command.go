@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -307,10 +308,5 @@ func nodeReadErrors(found []situation.Situation) error {
 			texts = append(texts, fmt.Sprintf("Cluster %s/%s: %v", s.Machine.Namespace, s.Machine.Spec.ClusterName, s.NodeProblem))
 		}
 	}
-
-	var errs []error
-	for _, text := range distinct.Values(texts) {
-		errs = append(errs, errors.New(text))
-	}
-	return errors.Join(errs...)
+	return errors.Join(lists.Map(distinct.Values(texts), errors.New)...)
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // machineTarget describes the Node of a ScheduledMachine as it is after the manifest is applied.
@@ -56,11 +57,7 @@ func (r *previewRun) poolTargets(ctx context.Context, sp *v1alpha1.ScheduledPool
 
 // addUntolerated adds the workloads that do not tolerate declared taints to each result.
 func (r *previewRun) addUntolerated(ctx context.Context) {
-	targets := make([][]tolerations.Target, len(r.results))
-	for i, result := range r.results {
-		targets[i] = r.taintTargets[result]
-	}
-
+	targets := lists.Map(r.results, func(result *forecast.Preview) []tolerations.Target { return r.taintTargets[result] })
 	for i, reports := range r.management.CheckTolerations(ctx, targets) {
 		r.results[i].Untolerated = reports
 	}

@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -161,10 +162,7 @@ func describeDeletion(o client.Object) string {
 			cause = strings.Join(strings.Fields(c.Message), " ")
 		}
 	case *v1alpha1.NodeGate:
-		var names []string
-		for _, cluster := range gatedClusters(o) {
-			names = append(names, cluster.Name)
-		}
+		names := lists.Map(gatedClusters(o), func(cluster client.ObjectKey) string { return cluster.Name })
 		if len(names) > 0 && slices.Contains(o.Finalizers, v1alpha1.NodeGateFinalizer) {
 			cause = "the manager has not removed its taint in these Clusters: " + status.JoinTruncated(names)
 		}

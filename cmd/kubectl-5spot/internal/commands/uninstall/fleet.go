@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 )
@@ -114,11 +115,8 @@ func byKey[T client.Object](objects []T) map[client.ObjectKey]T {
 	return all
 }
 
-func asObjects[T client.Object](typed []T) (all []client.Object) {
-	for _, o := range typed {
-		all = append(all, o)
-	}
-	return all
+func asObjects[T client.Object](typed []T) []client.Object {
+	return lists.Map(typed, func(o T) client.Object { return o })
 }
 
 // listOfKind returns an empty list of a kind in its preferred version, or no list if the cluster lacks the kind.

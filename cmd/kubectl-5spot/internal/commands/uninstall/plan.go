@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -138,11 +139,8 @@ func (p *plan) print(w io.Writer) {
 	fmt.Fprintln(w)
 }
 
-func describeAll[T client.Object](objects []T) (lines []string) {
-	for _, o := range objects {
-		lines = append(lines, describe(o))
-	}
-	return lines
+func describeAll[T client.Object](objects []T) []string {
+	return lists.Map(objects, func(o T) string { return describe(o) })
 }
 
 func (p *plan) describeSizes() (lines []string) {
@@ -178,11 +176,10 @@ func (p *plan) describeTaints() (lines []string) {
 	return lines
 }
 
-func (p *plan) describeGates() (lines []string) {
-	for _, gate := range p.gates {
-		lines = append(lines, describe(gate)+", with its taint "+gate.Spec.Taint.Key)
-	}
-	return lines
+func (p *plan) describeGates() []string {
+	return lists.Map(p.gates, func(gate *v1alpha1.NodeGate) string {
+		return describe(gate) + ", with its taint " + gate.Spec.Taint.Key
+	})
 }
 
 func (p *plan) describeClusters(keys sets.Set[client.ObjectKey]) []string {

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -167,10 +168,8 @@ func valuesOf(o client.Object) []string {
 
 // taintKeysOf returns the keys of the taints that Cluster API gives the Node of a Machine. A held Node still waits for its
 // declared taints after a user has removed the pending taint from the pool, and thereby from the Machine.
-func taintKeysOf(machine *clusterv1.Machine) (keys []string) {
-	for _, taint := range machine.Spec.Taints {
-		keys = append(keys, taint.Key)
-	}
+func taintKeysOf(machine *clusterv1.Machine) []string {
+	keys := lists.Map(machine.Spec.Taints, func(taint clusterv1.MachineTaint) string { return taint.Key })
 	if conditions.IsTrue(machine, v1alpha1.NodeHeldCondition) {
 		keys = append(keys, v1alpha1.PendingTaint)
 	}

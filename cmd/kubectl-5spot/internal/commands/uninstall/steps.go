@@ -34,6 +34,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
@@ -92,11 +93,7 @@ func (r *run) pauseSchedules(ctx context.Context) error {
 }
 
 func (r *run) resizePools(ctx context.Context) error {
-	var pools []client.Object
-	for _, planned := range r.plan.sizes {
-		pools = append(pools, planned.pool.Object)
-	}
-
+	pools := lists.Map(r.plan.sizes, func(planned poolPlan) client.Object { return planned.pool.Object })
 	listAgain(ctx, r.Management, pools...)
 	return writeAll(r.Progress, "resizing", r.plan.sizes, func(planned poolPlan) error {
 		_, err := edit(ctx, r.Management, planned.pool.Object, fieldManagerFor(planned.pool), planned.resizeAndRecord)
