@@ -18,6 +18,7 @@ package status
 
 import (
 	"context"
+	"reflect"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -25,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 )
 
 // Paused updates the Paused condition and reports whether the reconcile should stop. That is the case if
@@ -33,7 +35,7 @@ import (
 //
 // For a paused object that has been reconciled before, Paused also keeps the verdict and status.observedGeneration
 // current. Otherwise, tools such as Flux would wait for the object until they time out.
-func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *clusterv1.Cluster, o T) (bool, error) {
+func Paused[T Object](ctx context.Context, c client.Client, cluster *clusterv1.Cluster, o T) (bool, error) {
 	isPaused, written, err := paused.EnsurePausedCondition(ctx, c, cluster, o)
 	if err != nil || written || !isPaused || !conditions.Has(o, v1alpha1.ReadyCondition) {
 		return isPaused || written, err
@@ -52,24 +54,10 @@ func Paused[S any, T object[S]](ctx context.Context, c client.Client, cluster *c
 }
 
 // observedGeneration returns a pointer to status.observedGeneration, or nil if the object's kind does not
-// belong to this provider.
+// belong to this provider. Only this provider's kinds have a verdict.
 func observedGeneration(o Object) *int64 {
-	switch o := o.(type) {
-	case *v1alpha1.ScheduledMachine:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.ScheduledPool:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.SharedSchedule:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.Booking:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.AetherAddon:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.AetherInstallation:
-		return &o.Status.ObservedGeneration
-	case *v1alpha1.NodeGate:
-		return &o.Status.ObservedGeneration
-	default:
+	if health.Stored(o) == nil {
 		return nil
 	}
+	return reflect.ValueOf(statusOf(o)).Elem().FieldByName("ObservedGeneration").Addr().Interface().(*int64)
 }

@@ -205,7 +205,7 @@ func haveSameResult(a, b metav1.Condition) bool {
 
 // WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay, and
 // [RequeueForVerdict], to the result.
-func WriteCombined[S any, T object[S]](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
+func WriteCombined[T Object](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
 	result = util.LowestNonZeroResult(result, RequeueForVerdict(updated))
 	if delay := c.Delay(before, updated, time.Now()); delay > 0 {
 		return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay}), nil

@@ -49,11 +49,11 @@ type Object interface {
 	conditions.Setter
 }
 
-// object constrains an Object to be a pointer to S, so that generic code can allocate and assign values.
-type object[S any] interface {
-	*S
-	Object
-}
+// emptyLike returns a new object of the same type. T may be an interface, so that one caller can write several kinds.
+func emptyLike[T client.Object](o T) T { return reflect.New(reflect.TypeOf(o).Elem()).Interface().(T) }
+
+// assign overwrites an object with another one of the same type.
+func assign(to, from Object) { reflect.ValueOf(to).Elem().Set(reflect.ValueOf(from).Elem()) }
 
 // OwnedFields describes the part of an object's status that one controller writes.
 type OwnedFields[T Object] struct {
@@ -93,7 +93,7 @@ const maxAttempts = 5
 // A merge patch replaces the whole list of conditions, so the patch uses an optimistic lock. After a
 // conflict, the owned fields are merged into the current object. If several writers make the same change,
 // only the first one emits Events.
-func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[T], before, updated T) error {
+func Write[T Object](ctx context.Context, w Writer, owned OwnedFields[T], before, updated T) error {
 	read := before
 	for attempt := 1; ; attempt++ {
 		next := before.DeepCopyObject().(T)
@@ -114,7 +114,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 			err := w.Client.Status().Patch(ctx, next, statusPatch{before})
 			switch {
 			case err == nil:
-				*updated = *next
+				assign(updated, next)
 				w.Cache.store(updated)
 				owned.emitEvents(w.Recorder, before, updated)
 				return nil
@@ -123,7 +123,7 @@ func Write[S any, T object[S]](ctx context.Context, w Writer, owned OwnedFields[
 			case !IsStaleWrite(err) || attempt >= maxAttempts:
 				return fmt.Errorf("writing the status: %w", err)
 			}
-			before = new(S)
+			before = emptyLike(before)
 			if err := w.Live.Get(ctx, client.ObjectKeyFromObject(updated), before); client.IgnoreNotFound(err) != nil {
 				return fmt.Errorf("reading the status: %w", err)
 			}
@@ -188,7 +188,7 @@ func (owned OwnedFields[T]) emitEvents(recorder record.EventRecorder, before, up
 // Metadata applies change to the object's metadata, patches the object, and stores the API server's
 // response in o. Call it before writing a status that depends on the change. If the object was modified or
 // deleted in the meantime, it returns false and no error.
-func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, change func(T)) (written bool, err error) {
+func Metadata[T Object](ctx context.Context, c client.Client, o T, change func(T)) (written bool, err error) {
 	changed := o.DeepCopyObject().(T)
 	change(changed)
 	err = c.Patch(ctx, changed, optimisticPatch(o))
@@ -199,7 +199,7 @@ func Metadata[S any, T object[S]](ctx context.Context, c client.Client, o T, cha
 		return false, err
 	}
 
-	*o = *changed
+	assign(o, changed)
 	return true, nil
 }
 
@@ -224,7 +224,7 @@ func (p statusPatch) Data(updated client.Object) ([]byte, error) {
 // onlyStatus returns an object that has only the resourceVersion and the status of o. Both objects share the memory of
 // the status.
 func onlyStatus(o client.Object) client.Object {
-	reduced := reflect.New(reflect.TypeOf(o).Elem()).Interface().(client.Object)
+	reduced := emptyLike(o)
 	reduced.SetResourceVersion(o.GetResourceVersion())
 	reflect.ValueOf(statusOf(reduced)).Elem().Set(reflect.ValueOf(statusOf(o)).Elem())
 	return reduced

@@ -23,7 +23,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -100,41 +99,32 @@ func (r *Reconciler) recordCondition(ctx context.Context, o *decide.Observed, co
 func (r *Reconciler) writeConditions(ctx context.Context, o *decide.Observed, all map[string]*metav1.Condition) (status.Object, error) {
 	updated := o.Pool.DeepCopyObject().(status.Object)
 	for conditionType, c := range all {
-		if c == nil {
-			conditions.Delete(updated, conditionType)
-		} else {
-			status.Set(updated, *c)
-		}
+		status.SetOrDelete(updated, conditionType, c)
 	}
 
 	writer := status.Writer{Client: r.Client, Recorder: r.Recorder}
-	if before, ok := o.Pool.Object.(*clusterv1.MachinePool); ok {
-		return updated, status.Write(ctx, writer, ownedStatus[*clusterv1.MachinePool](), before, updated.(*clusterv1.MachinePool))
-	}
-	return updated, status.Write(ctx, writer, ownedStatus[*clusterv1.MachineDeployment](), o.Pool.Object.(*clusterv1.MachineDeployment), updated.(*clusterv1.MachineDeployment))
+	return updated, status.Write(ctx, writer, ownedStatus, o.Pool.Object.(status.Object), updated)
 }
 
-// ownedStatus returns the part of a pool's status that this controller writes. A Warning is emitted when a
+// ownedStatus is the part of a pool's status that this controller writes. A Warning is emitted when a
 // schedule is at risk, or cannot be applied although it is enabled and not paused.
-func ownedStatus[T status.Object]() status.OwnedFields[T] {
-	return status.OwnedFields[T]{
-		Conditions: []string{
-			pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, v1alpha1.DrainBlockedCondition,
-		},
-		Events: func(before, p T, emit status.EmitFunc) {
-			c := conditions.Get(p, pool.ReplicasScheduledCondition)
-			isFalse := c != nil && c.Status == metav1.ConditionFalse
-			if isFalse && health.RuleOf(c.Reason).Health == health.Problem {
-				emit(corev1.EventTypeWarning, c.Reason, c.Message)
-			}
-			if c != nil && c.Reason == sizing.SettlingReason {
-				emit(corev1.EventTypeNormal, c.Reason, c.Message)
-			} else if conditions.GetReason(before, pool.ReplicasScheduledCondition) == sizing.SettlingReason {
-				emit(corev1.EventTypeNormal, sizing.SettlingReason, "The announced change is no longer waiting. The size is "+pool.Of(p).State().Describe())
-			}
-			if risk := conditions.Get(p, pool.ScheduleAtRiskCondition); risk != nil {
-				emit(corev1.EventTypeWarning, risk.Reason, risk.Message)
-			}
-		},
-	}
+var ownedStatus = status.OwnedFields[status.Object]{
+	Conditions: []string{
+		pool.ReplicasScheduledCondition, pool.ScheduleAtRiskCondition, pool.RolloutInterruptedCondition, pool.WindowFailedCondition, v1alpha1.DrainBlockedCondition,
+	},
+	Events: func(before, p status.Object, emit status.EmitFunc) {
+		c := conditions.Get(p, pool.ReplicasScheduledCondition)
+		isFalse := c != nil && c.Status == metav1.ConditionFalse
+		if isFalse && health.RuleOf(c.Reason).Health == health.Problem {
+			emit(corev1.EventTypeWarning, c.Reason, c.Message)
+		}
+		if c != nil && c.Reason == sizing.SettlingReason {
+			emit(corev1.EventTypeNormal, c.Reason, c.Message)
+		} else if conditions.GetReason(before, pool.ReplicasScheduledCondition) == sizing.SettlingReason {
+			emit(corev1.EventTypeNormal, sizing.SettlingReason, "The announced change is no longer waiting. The size is "+pool.Of(p).State().Describe())
+		}
+		if risk := conditions.Get(p, pool.ScheduleAtRiskCondition); risk != nil {
+			emit(corev1.EventTypeWarning, risk.Reason, risk.Message)
+		}
+	},
 }

@@ -244,22 +244,15 @@ func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found 
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-
-	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
-	if isMachinePool {
-		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
-	}
-
-	md := p.Object.(*clusterv1.MachineDeployment)
-	return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachineDeployment](failed), md, updated.(*clusterv1.MachineDeployment))
+	return status.Write(ctx, writer, ownedVerdict(failed), p.Object.(status.Object), updated)
 }
 
 // ownedVerdict returns the part of a pool's status that this controller writes. It replaces LastWindowFailed, because
 // an update of that condition would keep the time of an earlier failure.
-func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFields[T] {
-	return status.OwnedFields[T]{
+func ownedVerdict(failed *v1alpha1.FailedWindow) status.OwnedFields[status.Object] {
+	return status.OwnedFields[status.Object]{
 		Conditions: []string{pool.ScheduleVerdictCondition},
-		Copy: func(_, to T) {
+		Copy: func(_, to status.Object) {
 			if equality.Semantic.DeepEqual(failed, pool.Of(to).FailureIn(pool.LastWindowFailedCondition)) {
 				return
 			}
@@ -268,7 +261,7 @@ func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFi
 				status.Set(to, pool.FailureCondition(*failed))
 			}
 		},
-		Events: func(before, updated T, emit status.EmitFunc) {
+		Events: func(before, updated status.Object, emit status.EmitFunc) {
 			p := pool.Of(updated)
 			report.EmitFailedWindow(p.String(), pool.Of(before).FailureIn(pool.LastWindowFailedCondition), p.FailureIn(pool.LastWindowFailedCondition), emit)
 		},
