@@ -50,6 +50,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -259,12 +260,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, err
 // metadata, because the patch triggers the next reconcile.
 func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusAction, error) {
 	// `clusterctl move` only moves the AetherInstallation if the Cluster owns it.
-	owner := metav1.OwnerReference{
-		APIVersion: clusterv1.GroupVersion.String(),
-		Kind:       "Cluster",
-		Name:       s.cluster.Name,
-		UID:        s.cluster.UID,
-	}
+	owner := capi.ClusterOwner(s.cluster)
 	if !util.HasExactOwnerRef(s.installation.OwnerReferences, owner) {
 		_, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 			i.OwnerReferences = util.EnsureOwnerRef(i.OwnerReferences, owner)

@@ -26,8 +26,8 @@ import (
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
@@ -72,7 +72,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 	}
 	hasGracePeriodEnded := s.Want == schedule.Off && !s.Now.Before(s.GracePeriodEnd())
 	if !hasGracePeriodEnded && !state.IsForegroundDeletion(s.Cluster) {
-		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, providers.ClusterOwner(s.Cluster))
+		m.OwnerReferences = util.EnsureOwnerRef(m.OwnerReferences, capi.ClusterOwner(s.Cluster))
 	}
 
 	followsSchedule := s.Want == schedule.On || s.Want == schedule.Off

@@ -27,6 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -50,7 +51,7 @@ func NewMachine(s state.Snapshot) *clusterv1.Machine {
 			Annotations: util.MergeMap(map[string]string{v1alpha1.SourceHashAnnotation: providers.MachineHash(s.FilledSpec()).String()}, template.Annotations),
 			// The Cluster is an additional owner. When the Cluster is deleted, Cluster API then deletes the Machine as
 			// soon as the Cluster's lifecycle hooks allow it, even if this controller is not running.
-			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(sm, state.ScheduledMachineKind), providers.ClusterOwner(s.Cluster)},
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(sm, state.ScheduledMachineKind), capi.ClusterOwner(s.Cluster)},
 			// Set Cluster API's finalizer at creation, as MachineSets do. This guarantees that Cluster API cleans up
 			// after the Machine, and saves it one write.
 			Finalizers: []string{clusterv1.MachineFinalizer},

@@ -32,6 +32,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -113,7 +114,7 @@ func (d *dryRuns) child(ctx context.Context, c providers.Source) (bool, []error)
 	}
 
 	needsOwner := template != nil && !c.IsFromPool
-	if needsOwner && !util.HasExactOwnerRef(template.GetOwnerReferences(), providers.ClusterOwner(s.Cluster)) {
+	if needsOwner && !util.HasExactOwnerRef(template.GetOwnerReferences(), capi.ClusterOwner(s.Cluster)) {
 		d.unowned = append(d.unowned, template)
 	}
 	if d.isAcceptedForAll(ctx, obj, metav1.FieldValidationStrict) {

@@ -25,7 +25,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -35,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints/registration"
 )
@@ -136,7 +136,7 @@ func (r Client) fromTemplate(ctx context.Context, sm *v1alpha1.ScheduledMachine,
 // EnsureTemplateOwner adds the Cluster as an owner of the template, as Cluster API does for the templates
 // of MachineDeployments. `clusterctl move` does not move a template that has no owner. Do not call it for the template of a pool.
 func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Cluster, template *unstructured.Unstructured) error {
-	owner := ClusterOwner(cluster)
+	owner := capi.ClusterOwner(cluster)
 	if util.HasExactOwnerRef(template.GetOwnerReferences(), owner) {
 		return nil
 	}
@@ -148,11 +148,6 @@ func (r Client) EnsureTemplateOwner(ctx context.Context, cluster *clusterv1.Clus
 		return fmt.Errorf("adding the Cluster as an owner of %s %s: %w", template.GetKind(), template.GetName(), err)
 	}
 	return nil
-}
-
-// ClusterOwner returns an owner reference to a Cluster.
-func ClusterOwner(cluster *clusterv1.Cluster) metav1.OwnerReference {
-	return metav1.OwnerReference{APIVersion: clusterv1.GroupVersion.String(), Kind: "Cluster", Name: cluster.Name, UID: cluster.UID}
 }
 
 // emptySpecError is part of the API server's error message for a CRD that rejects an empty spec.
