@@ -118,15 +118,7 @@ func (o *Observer) isBooting(ctx context.Context, s state.Snapshot) (bool, error
 
 	machine := s.Machine
 	ref := machine.Spec.InfrastructureRef
-	gvk, err := o.Objects.ServedVersion(ctx, ref.GroupKind())
-	if meta.IsNoMatchError(err) { // A kind that is not served has no objects.
-		return false, nil
-	}
-	if err != nil {
-		return false, err
-	}
-
-	id, err := o.Objects.ProviderID(ctx, gvk, client.ObjectKey{Namespace: machine.Namespace, Name: ref.Name})
+	id, err := o.Objects.ProviderID(ctx, ref.GroupKind(), client.ObjectKey{Namespace: machine.Namespace, Name: ref.Name})
 	return id != "", err
 }
 
@@ -136,7 +128,7 @@ func (o *Observer) findRestoredHost(ctx context.Context, s state.Snapshot) (*sta
 		if !s.IsRestored(obj) {
 			continue
 		}
-		id, err := o.Objects.ProviderID(ctx, obj.GroupVersionKind(), client.ObjectKeyFromObject(obj))
+		id, err := o.Objects.ProviderID(ctx, obj.GroupVersionKind().GroupKind(), client.ObjectKeyFromObject(obj))
 		if err != nil {
 			return nil, err
 		}

@@ -148,18 +148,14 @@ func (c *controlPlaneCache) recent(s Subject, fingerprint string) (controlPlaneR
 // object does not exist, if the manager may not read it, or if it returns an error.
 func (r *Checker) readControlPlane(ctx context.Context, s Subject) (controlPlaneState, error) {
 	cluster := s.Cluster
-	ref, obj := cluster.Spec.ControlPlaneRef, &unstructured.Unstructured{}
+	ref := cluster.Spec.ControlPlaneRef
 	if !ref.IsDefined() {
-		return newControlPlaneState(cluster, obj), nil
+		return newControlPlaneState(cluster, &unstructured.Unstructured{}), nil
 	}
 	return r.controlPlanes.get(ctx, s, func() (controlPlaneState, error) {
-		gvk, err := s.Objects.ServedVersion(ctx, ref.GroupKind())
-		if err == nil {
-			ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
-			defer cancel()
-			obj.SetGroupVersionKind(gvk)
-			err = s.Objects.APIReader.Get(ctx, client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name}, obj)
-		}
+		ctx, cancel := context.WithTimeout(ctx, controlPlaneTimeout)
+		defer cancel()
+		obj, err := s.Objects.Read(ctx, ref.GroupKind(), client.ObjectKey{Namespace: cluster.Namespace, Name: ref.Name})
 		state := newControlPlaneState(cluster, obj)
 		if client.IgnoreNotFound(err) == nil || apierrors.IsForbidden(err) || meta.IsNoMatchError(err) {
 			return state, nil

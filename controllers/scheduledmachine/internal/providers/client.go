@@ -92,17 +92,30 @@ func (r Client) Get(ctx context.Context, gk schema.GroupKind, sm *v1alpha1.Sched
 	return &unstructured.Unstructured{Object: content}, err
 }
 
+// Read reads a provider's object from the API server. The result is empty, but not nil, if there is an error.
+func (r Client) Read(ctx context.Context, kind schema.GroupKind, key client.ObjectKey) (*unstructured.Unstructured, error) {
+	obj := &unstructured.Unstructured{}
+	gvk, err := r.ServedVersion(ctx, kind)
+	if err != nil {
+		return obj, err
+	}
+
+	obj.SetGroupVersionKind(gvk)
+	if err := r.APIReader.Get(ctx, key, obj); err != nil {
+		return obj, fmt.Errorf("reading %s %s: %w", kind.Kind, key.Name, err)
+	}
+	return obj, nil
+}
+
 // ProviderID reads the spec.providerID of an infrastructure object from the API server. The result is empty if the
 // object has no host yet, is being deleted or no longer exists.
-func (r Client) ProviderID(ctx context.Context, gvk schema.GroupVersionKind, key client.ObjectKey) (string, error) {
-	obj := &unstructured.Unstructured{}
-	obj.SetGroupVersionKind(gvk)
-	err := r.APIReader.Get(ctx, key, obj)
-	if client.IgnoreNotFound(err) != nil {
-		return "", fmt.Errorf("reading %s %s: %w", gvk.Kind, key.Name, err)
+func (r Client) ProviderID(ctx context.Context, kind schema.GroupKind, key client.ObjectKey) (string, error) {
+	obj, err := r.Read(ctx, kind, key)
+	if meta.IsNoMatchError(err) { // A kind that is not served has no objects.
+		return "", nil
 	}
 	if err != nil || obj.GetDeletionTimestamp() != nil {
-		return "", nil
+		return "", client.IgnoreNotFound(err)
 	}
 
 	id, _, err := unstructured.NestedString(obj.Object, "spec", "providerID")

@@ -48,21 +48,13 @@ func (c Source) FixedHost() string {
 // HostOf returns the address of the existing host that a Machine uses, or "". It reads the infrastructure object,
 // because a running Machine keeps its host when the spec changes.
 func (r Client) HostOf(ctx context.Context, machine *clusterv1.Machine) (string, error) {
-	kind, obj := KindsOf(machine).Infrastructure, &unstructured.Unstructured{}
+	kind := KindsOf(machine).Infrastructure
 	if kind.Kind != remoteMachine {
 		return "", nil
 	}
 
-	gvk, err := r.ServedVersion(ctx, kind)
-	if err != nil {
-		return "", err
-	}
-
-	obj.SetGroupVersionKind(gvk)
-	if err := r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj); err != nil {
-		return "", fmt.Errorf("reading %s %s: %w", kind.Kind, machine.Name, err)
-	}
-	return hostAddress(obj), nil
+	obj, err := r.Read(ctx, kind, client.ObjectKeyFromObject(machine))
+	return hostAddress(obj), err
 }
 
 // NamesHost reports whether the name of the infrastructure object is also the name of its host, in all namespaces.

@@ -150,22 +150,16 @@ func (o *Obstacle) Host() string { return hostAddress(o.Object) }
 
 // FindObstacle returns the obstacle of a Machine's infrastructure object, or nil if there is none.
 func (r Client) FindObstacle(ctx context.Context, machine *clusterv1.Machine) (*Obstacle, error) {
-	kind, obj := KindsOf(machine).Infrastructure, &unstructured.Unstructured{}
+	kind := KindsOf(machine).Infrastructure
 	if !NeedsMachineForDeletion(kind) {
 		return nil, nil
 	}
 
-	gvk, err := r.ServedVersion(ctx, kind)
-	if err != nil {
-		return nil, err
-	}
-
-	obj.SetGroupVersionKind(gvk)
 	subject := kind.Kind + " " + machine.Name
-	err = r.APIReader.Get(ctx, client.ObjectKeyFromObject(machine), obj)
+	obj, err := r.Read(ctx, kind, client.ObjectKeyFromObject(machine))
 	switch {
 	case client.IgnoreNotFound(err) != nil:
-		return nil, fmt.Errorf("reading %s: %w", subject, err)
+		return nil, err
 	case len(obj.GetFinalizers()) == 0: // k0smotron 1.x adds its finalizer only when it starts to provision.
 		return nil, nil
 	case k0smotron.WaitsForPool(obj):
