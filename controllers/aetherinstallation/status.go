@@ -121,8 +121,7 @@ func (r *Reconciler) handleError(ctx context.Context, s *scope, err error) (stat
 // isRejection reports whether the API server rejected the request itself, as opposed to being
 // unavailable, overloaded or unable to authenticate the client.
 func isRejection(err error) bool {
-	var apiStatus apierrors.APIStatus
-	return errors.As(err, &apiStatus) && !apierrors.IsUnauthorized(err) && !apierrors.IsTooManyRequests(err) &&
+	return errors.As(err, new(apierrors.APIStatus)) && !apierrors.IsUnauthorized(err) && !apierrors.IsTooManyRequests(err) &&
 		!apierrors.IsServiceUnavailable(err) && !apierrors.IsServerTimeout(err) && !apierrors.IsTimeout(err)
 }
 

@@ -245,8 +245,7 @@ func (c Clusters) Answers(ctx context.Context, cluster client.ObjectKey) (reacha
 	if err == nil {
 		err = live.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, &corev1.Namespace{})
 	}
-	var apiStatus apierrors.APIStatus
-	return err == nil || errors.As(err, &apiStatus), c.Health(cluster).LastResponse
+	return err == nil || errors.As(err, new(apierrors.APIStatus)), c.Health(cluster).LastResponse
 }
 
 // TimedOut reports whether err is a context deadline or a network timeout.

@@ -81,7 +81,6 @@ var (
 // resultOf classifies the error of an operation. Messages name only the class of a network error, whose changing
 // addresses and times would cause a status write on every attempt.
 func (n *Nodes) resultOf(ctx context.Context, cluster *clusterv1.Cluster, err error) Result {
-	var apiStatus apierrors.APIStatus
 	switch {
 	case err == nil:
 		return Result{Outcome: Done}
@@ -94,7 +93,7 @@ func (n *Nodes) resultOf(ctx context.Context, cluster *clusterv1.Cluster, err er
 	case errors.Is(err, errNodesForbidden):
 		return Result{Outcome: Unreachable, Message: unreachableMessage(cluster, err.Error()), RetryAfter: RetryInterval}
 	case apierrors.IsUnauthorized(err) || errors.Is(err, ErrKubeconfig):
-	case errors.As(err, &apiStatus):
+	case errors.As(err, new(apierrors.APIStatus)):
 		return Result{Outcome: Refused, Message: status.Message("The workload cluster rejected the request: " + err.Error()), Err: err}
 	case TimedOut(err):
 		n.limiter.recordTimeout(client.ObjectKeyFromObject(cluster), time.Now())

@@ -73,11 +73,10 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 	ofSchedule := handler.EnqueueRequestsFromMapFunc(r.poolsUsing(kind))
 	return ctrl.NewControllerManagedBy(mgr).
 		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged(), controlPlaneChanged()))).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or[client.Object](topologyChanged(), versionChanged(), controlPlaneChanged(), predicate.LabelChangedPredicate{}))).
 		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
 		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(r.poolsIn(list)), builder.WithPredicates(bookings.Changed())).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule)
 }
 

@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -78,20 +79,16 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 		}
 	}
 
-	itself := func(_ context.Context, cluster client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
-	}
-
 	ofMember := enqueueClusterOfMember(r.Client)
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(variablesControllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or[client.Object](index.ClusterLifecycle(), connectionChanged, predicate.GenerationChangedPredicate{}))).
-		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(itself), builder.WithPredicates(bookings.Changed())).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(workload.SameName), builder.WithPredicates(bookings.Changed())).
 		Watches(&clusterv1.MachineDeployment{}, ofMember).
 		Watches(&clusterv1.MachinePool{}, ofMember).
 		Watches(&clusterv1.Machine{}, ofMember)
-	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, itself, options.MaxConcurrentReconciles)
+	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, workload.SameName, options.MaxConcurrentReconciles)
 }
 
 // enqueueClusterOfMember enqueues the Cluster of a pool or a Machine after batchDelay, if the Cluster has a topology
@@ -177,27 +174,17 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 
 // poolsOf returns the pools of a Cluster that this manager reconciles. They share memory with the cache.
 func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cluster) (all []pool.Pool, err error) {
-	deployments := &clusterv1.MachineDeploymentList{}
-	machinePools := &clusterv1.MachinePoolList{}
-	for _, list := range []client.ObjectList{deployments, machinePools} {
+	for _, list := range []client.ObjectList{&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}} {
 		err := schedules.ListInCluster(ctx, pool.Indexed(r.parent.Client), list, client.ObjectKeyFromObject(cluster))
 		if availability.Ignore(err) != nil {
 			return nil, err
 		}
-	}
 
-	add := func(o client.Object) {
-		if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
-			all = append(all, pool.Of(o))
+		for _, o := range object.ItemsOf(list) {
+			if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
+				all = append(all, pool.Of(o))
+			}
 		}
-	}
-
-	for i := range deployments.Items {
-		add(&deployments.Items[i])
-	}
-
-	for i := range machinePools.Items {
-		add(&machinePools.Items[i])
 	}
 	return all, nil
 }

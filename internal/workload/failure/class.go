@@ -55,13 +55,12 @@ const (
 // ClassOf returns the class of an error, which may be nil.
 func ClassOf(err error) Class {
 	var response apierrors.APIStatus
-	var lookup *net.DNSError
 	switch {
 	case err == nil:
 		return Class{}
 	case errors.As(err, &response):
 		return Class{kind: rejected, code: int(response.Status().Code)}
-	case errors.As(err, &lookup):
+	case errors.As(err, new(*net.DNSError)):
 		return Class{kind: unresolved}
 	case isCertificateError(err):
 		return Class{kind: certificate}
@@ -82,9 +81,8 @@ func IsTimeout(err error) bool {
 
 // isCertificateError reports whether the client rejected the server's certificate, or the server sent a TLS alert.
 func isCertificateError(err error) bool {
-	var unverified *tls.CertificateVerificationError
 	var operation *net.OpError
-	return errors.As(err, &unverified) || (errors.As(err, &operation) && operation.Op == "remote error")
+	return errors.As(err, new(*tls.CertificateVerificationError)) || (errors.As(err, &operation) && operation.Op == "remote error")
 }
 
 // isRefusal includes all the ways in which a load balancer without a backend ends a connection. They alternate, so

@@ -28,8 +28,7 @@ import (
 
 // IsNotFound reports whether a [live.Reader] has found no such object.
 func IsNotFound(err error) bool {
-	var notFound live.NotFoundError
-	return errors.As(err, &notFound)
+	return errors.As(err, new(live.NotFoundError))
 }
 
 // IsTemporary reports whether a request failed because the API server is unreachable, overloaded or restarting.
@@ -41,8 +40,7 @@ func IsTemporary(err error) bool {
 
 // IsUnreachable reports whether a request received no response.
 func IsUnreachable(err error) bool {
-	var network net.Error
-	return errors.As(err, &network)
+	return errors.As(err, new(net.Error))
 }
 
 // ErrUnhealthy makes the plugin exit with ExitUnhealthy, so that scripts can tell it from a failure of the command.

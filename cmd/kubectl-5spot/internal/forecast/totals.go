@@ -22,6 +22,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/timezone"
 )
@@ -66,12 +67,8 @@ func (p *Preview) addGracePeriods(plan *schedule.Plan) {
 
 // clip returns the part of the span between from and to. If there is none, the result does not end after it begins.
 func (s Span) clip(from, to time.Time) Span {
-	if s.From.Before(from) {
-		s.From = from
-	}
-	if s.To.After(to) {
-		s.To = to
-	}
+	s.From = instants.Latest(s.From, from)
+	s.To = instants.Earliest(s.To, to)
 	return s
 }
 

@@ -266,8 +266,6 @@ func metadataOfObjects(ctx context.Context, c client.Client, kind schema.GroupVe
 
 // IsDecodingError reports whether a response has a number, a time or a quantity that does not fit its Go type.
 func IsDecodingError(err error) bool {
-	var wrongType *json.UnmarshalTypeError
-	var wrongTime *time.ParseError
 	isWrongQuantity := errors.Is(err, resource.ErrFormatWrong) || errors.Is(err, resource.ErrSuffix)
-	return errors.As(err, &wrongType) || errors.As(err, &wrongTime) || isWrongQuantity
+	return errors.As(err, new(*json.UnmarshalTypeError)) || errors.As(err, new(*time.ParseError)) || isWrongQuantity
 }

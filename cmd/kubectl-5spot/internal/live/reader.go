@@ -29,7 +29,6 @@ import (
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -135,18 +134,10 @@ func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (situation.
 	if err != nil {
 		return s, wrapReadError("Machine "+key.Name, err)
 	}
-	if s.NodeName() == "" {
-		return s, nil
-	}
 
-	workload, err := r.workloadClient(ctx, clusterKey(s.Machine))
-	if err != nil {
-		s.NodeProblem = err
-		return s, nil
-	}
-
-	s.Node, s.NodeProblem = object.Find[corev1.Node](ctx, workload, client.ObjectKey{Name: s.NodeName()})
-	return s, nil
+	found := []situation.Situation{s}
+	r.readNodes(ctx, found)
+	return found[0], nil
 }
 
 func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
