@@ -44,22 +44,8 @@ import (
 // gate's taint to the time at which the gate first applied to it.
 type clusterList map[string]time.Time
 
-// listedClusters parses a NodeGate's annotation. It accepts an entry without a valid time, because dropping
-// the entry could leave a taint behind.
-func listedClusters(g *v1alpha1.NodeGate) clusterList {
-	listed := clusterList{}
-	for entry := range strings.SplitSeq(g.Annotations[v1alpha1.NodeGateClustersAnnotation], ",") {
-		name, text, _ := strings.Cut(entry, "=")
-		since, err := time.Parse(time.RFC3339, text)
-		if err != nil {
-			since = g.CreationTimestamp.Time
-		}
-		if name = strings.TrimSpace(name); name != "" {
-			listed[name] = since
-		}
-	}
-	return listed
-}
+// listedClusters returns the content of a NodeGate's annotation.
+func listedClusters(g *v1alpha1.NodeGate) clusterList { return gate.ListedClusters(g) }
 
 func (l clusterList) has(cluster string) bool {
 	_, found := l[cluster]

@@ -61,6 +61,14 @@ func NewPod(pod *corev1.Pod) Pod {
 	return p
 }
 
+// RequiredTerms returns the terms of a Pod's required node affinity.
+func RequiredTerms(pod *corev1.PodSpec) []corev1.NodeSelectorTerm {
+	if pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
+		return nil
+	}
+	return ptr.Deref(pod.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms
+}
+
 // NodeOf returns the name of the Node that a DaemonSet's Pod is for, even if the Pod has not been scheduled. The
 // DaemonSet controller specifies that Node in the Pod's affinity.
 func NodeOf(pod *corev1.Pod) string {
@@ -68,13 +76,7 @@ func NodeOf(pod *corev1.Pod) string {
 		return pod.Spec.NodeName
 	}
 
-	affinity := pod.Spec.Affinity
-	if affinity == nil || affinity.NodeAffinity == nil {
-		return ""
-	}
-
-	required := ptr.Deref(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{})
-	for _, term := range required.NodeSelectorTerms {
+	for _, term := range RequiredTerms(&pod.Spec) {
 		if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
 			return term.MatchFields[0].Values[0]
 		}

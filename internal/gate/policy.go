@@ -135,3 +135,20 @@ func (p Policy) NodeChanged(before, after *corev1.Node) bool {
 		return conditionOf(before, c.Type) != conditionOf(after, c.Type)
 	})
 }
+
+// ListedClusters returns the Clusters that may have a NodeGate's taint, and when the gate first applied to each.
+// It accepts an entry without a valid time, because dropping the entry could leave a taint behind.
+func ListedClusters(g *v1alpha1.NodeGate) map[string]time.Time {
+	listed := map[string]time.Time{}
+	for entry := range strings.SplitSeq(g.Annotations[v1alpha1.NodeGateClustersAnnotation], ",") {
+		name, text, _ := strings.Cut(entry, "=")
+		since, err := time.Parse(time.RFC3339, text)
+		if err != nil {
+			since = g.CreationTimestamp.Time
+		}
+		if name = strings.TrimSpace(name); name != "" {
+			listed[name] = since
+		}
+	}
+	return listed
+}

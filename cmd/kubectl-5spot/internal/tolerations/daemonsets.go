@@ -23,7 +23,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	capilabels "sigs.k8s.io/cluster-api/util/labels"
@@ -117,7 +116,7 @@ func withoutUnknownLabels(ds *appsv1.DaemonSet, node *corev1.Node) (*appsv1.Daem
 		}
 	}
 
-	for _, term := range requiredTerms(pod) {
+	for _, term := range gate.RequiredTerms(pod) {
 		for i, requirement := range term.MatchExpressions {
 			if isUnknown(requirement.Key) {
 				unknown.Insert(requirement.Key)
@@ -127,11 +126,4 @@ func withoutUnknownLabels(ds *appsv1.DaemonSet, node *corev1.Node) (*appsv1.Daem
 		}
 	}
 	return ds, sets.List(unknown)
-}
-
-func requiredTerms(pod *corev1.PodSpec) []corev1.NodeSelectorTerm {
-	if pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
-		return nil
-	}
-	return ptr.Deref(pod.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms
 }

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -32,8 +33,10 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/distinct"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -114,14 +117,9 @@ func (p *plan) findPauses() (blockers []string) {
 }
 
 // gatedClusters returns the Clusters whose Nodes may have the taint of a NodeGate.
-func gatedClusters(gate *v1alpha1.NodeGate) (keys []client.ObjectKey) {
-	for entry := range strings.SplitSeq(gate.Annotations[v1alpha1.NodeGateClustersAnnotation], ",") {
-		name, _, _ := strings.Cut(strings.TrimSpace(entry), "=")
-		if name != "" {
-			keys = append(keys, client.ObjectKey{Namespace: gate.Namespace, Name: name})
-		}
-	}
-	return keys
+func gatedClusters(g *v1alpha1.NodeGate) []client.ObjectKey {
+	names := slices.Sorted(maps.Keys(gate.ListedClusters(g)))
+	return lists.Map(names, func(name string) client.ObjectKey { return client.ObjectKey{Namespace: g.Namespace, Name: name} })
 }
 
 // findAether leaves the uninstall of Aether to the user, because it has steps on the hosts.
