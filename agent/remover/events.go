@@ -17,7 +17,6 @@ limitations under the License.
 package remover
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -35,18 +34,15 @@ const (
 	minProblemDuration = 3 * time.Second
 )
 
-// Teller polls for a problem and emits Events on the Node while the problem persists.
+// Teller emits Warnings on the Node while new Pods do not go through aether-cni. The kubelet's Event for the failed
+// readiness probe has only the HTTP status code, not the cause.
 type Teller struct {
 	// Client reads through the manager's cache; see ManagerOptions.
 	Client client.Reader
 	// Node is the Node's name.
 	Node string
-	// Look describes the current problem, or returns an empty string if there is none. It is called at
-	// the interval Every, which defaults to one second.
-	Look  func() string
-	Every time.Duration
-	// Tell emits an Event for the problem that the Look function returned. Unchained is an implementation.
-	Tell func(record.EventRecorder, *corev1.Node, string)
+	// Look describes the current problem, or returns an empty string if there is none. It is called every second.
+	Look func() string
 	// Recorder emits Events on the Node.
 	Recorder record.EventRecorder
 	// Clock provides the polling ticker.
@@ -61,7 +57,7 @@ type Teller struct {
 // Start checks for a problem, such as a CNI configuration without Aether's plugin, until ctx is done. It
 // implements manager.Runnable.
 func (t *Teller) Start(ctx context.Context) error {
-	ticker := t.Clock.NewTicker(cmp.Or(t.Every, time.Second))
+	ticker := t.Clock.NewTicker(time.Second)
 	defer ticker.Stop()
 	for {
 		select {
@@ -95,11 +91,5 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 	}
 
 	t.emittedAt = now
-	t.Tell(t.Recorder, node, problem)
-}
-
-// Unchained emits a Warning that explains why new Pods do not go through aether-cni. The kubelet's
-// Event for the failed readiness probe has only the HTTP status code, not the cause.
-func Unchained(recorder record.EventRecorder, node *corev1.Node, cause string) {
-	recorder.Event(node, corev1.EventTypeWarning, agent.AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+cause)
+	t.Recorder.Event(node, corev1.EventTypeWarning, agent.AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+problem)
 }

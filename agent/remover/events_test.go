@@ -34,7 +34,7 @@ func TestTellerReportsAPersistentProblemOnce(t *testing.T) {
 	wrong := ""
 	teller := &Teller{
 		Client: fake.NewClientBuilder().WithObjects(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}).Build(),
-		Node:   "a", Recorder: events, Look: func() string { return wrong }, Tell: Unchained,
+		Node:   "a", Recorder: events, Look: func() string { return wrong },
 	}
 	now := time.Now()
 	pass := func(seconds int) {

@@ -144,7 +144,7 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	// Use the core Events API. The events.k8s.io recorder merges a Node's Events into a series and
 	// keeps only the first message.
 	recorder := mgr.GetEventRecorderFor(agent.Name)
-	unchained := &remover.Teller{Client: mgr.GetClient(), Node: a.Node, Recorder: recorder, Clock: clock.RealClock{}, Tell: remover.Unchained, Look: func() string {
+	unchained := &remover.Teller{Client: mgr.GetClient(), Node: a.Node, Recorder: recorder, Clock: clock.RealClock{}, Look: func() string {
 		if err := chain(); err != nil {
 			return err.Error()
 		}
