@@ -39,7 +39,7 @@ func TestReconcileGateReportsAListedClusterThatLeftTheWatchFilter(t *testing.T) 
 	object.Name, object.Labels, object.Spec.Taint.Key = "cni", map[string]string{clusterv1.WatchLabel: "a"}, string(scenarioKey)
 	c := fake.NewClientBuilder().WithScheme(scheme).WithStatusSubresource(object).WithObjects(object,
 		&clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "listed"}}, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "other"}}).Build()
-	r := &Reconciler{Client: c, Recorder: events, Clock: clock.RealClock{}, WatchFilterValue: "a", reporters: map[client.ObjectKey]*reporter{}}
+	r := &Reconciler{Client: c, Recorder: events, Clock: clock.RealClock{}, WatchFilterValue: "a"}
 	key := client.ObjectKeyFromObject(object)
 	defer r.forgetReporter(key)
 	for range 2 {

@@ -86,17 +86,17 @@ type Reconciler struct {
 
 	// selections holds the last selection of each NodeGate.
 	selections sync.Map
+	// reporters holds the reporter of each NodeGate.
+	reporters sync.Map
 
 	mu            sync.Mutex
 	listener      NodeListener
 	gatedClusters map[client.ObjectKey]*gatedCluster
-	reporters     map[client.ObjectKey]*reporter
 }
 
 // SetupWithManager registers the controllers for NodeGates and for their Clusters.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.gatedClusters = map[client.ObjectKey]*gatedCluster{}
-	r.reporters = map[client.ObjectKey]*reporter{}
 	r.clusterEvents = make(chan event.GenericEvent)
 	metadataChanged := predicate.Or[client.Object](predicate.LabelChangedPredicate{}, predicate.AnnotationChangedPredicate{})
 	if err := ctrl.NewControllerManagedBy(mgr).

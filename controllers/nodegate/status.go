@@ -84,18 +84,12 @@ type reporter struct {
 }
 
 func (r *Reconciler) reporter(key client.ObjectKey) *reporter {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.reporters[key] == nil {
-		r.reporters[key] = &reporter{}
-	}
-	return r.reporters[key]
+	found, _ := r.reporters.LoadOrStore(key, &reporter{})
+	return found.(*reporter)
 }
 
 func (r *Reconciler) forgetReporter(key client.ObjectKey) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	delete(r.reporters, key)
+	r.reporters.Delete(key)
 	deleteMetrics(prometheus.Labels{gateLabel: key.String()})
 }
 
