@@ -17,6 +17,7 @@ limitations under the License.
 package conflist
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync"
@@ -135,10 +136,7 @@ func (k *Keeper) checkAndRepair(ctx context.Context) (timeout, debounce time.Dur
 }
 
 func (k *Keeper) clock() clock.WithTicker {
-	if k.Clock == nil {
-		return clock.RealClock{}
-	}
-	return k.Clock
+	return cmp.Or[clock.WithTicker](k.Clock, clock.RealClock{})
 }
 
 // reportRepair logs that aether-cni was added to a CNI configuration file, and calls the Reasserted

@@ -20,6 +20,7 @@ limitations under the License.
 package server
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"net"
@@ -63,12 +64,8 @@ type Server struct {
 // Run serves requests until ctx is done, and then finishes the requests in progress. If another agent
 // is serving the same socket, as during an update with maxSurge, Run first waits for it to exit.
 func (s *Server) Run(ctx context.Context) error {
-	if s.Network == nil {
-		s.Network = Verify{}
-	}
-	if s.clock == nil {
-		s.clock = clock.RealClock{}
-	}
+	s.Network = cmp.Or[Network](s.Network, Verify{})
+	s.clock = cmp.Or[clock.WithTicker](s.clock, clock.RealClock{})
 
 	release, err := lockSocketDir(ctx, s.Socket, s.Log)
 	if err != nil {
