@@ -50,6 +50,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/prerequisites"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -128,8 +129,6 @@ type scope struct {
 
 	// snapshot is nil until this reconcile has listed the Nodes and agent Pods.
 	snapshot *nodeSnapshot
-	// startedCanary is the hash of the agent version whose canary (test) Pod has started but is not Ready.
-	startedCanary string
 	// rolloutDone is true if the AetherAddon's rollout no longer needs to wait for this Cluster.
 	rolloutDone bool
 	// result holds the earliest requeue that was requested.
@@ -261,12 +260,7 @@ func (r *Reconciler) reconcile(ctx context.Context, s *scope) (statusAction, err
 // metadata, because the patch triggers the next reconcile.
 func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusAction, error) {
 	// `clusterctl move` only moves the AetherInstallation if the Cluster owns it.
-	owner := metav1.OwnerReference{
-		APIVersion: clusterv1.GroupVersion.String(),
-		Kind:       "Cluster",
-		Name:       s.cluster.Name,
-		UID:        s.cluster.UID,
-	}
+	owner := capi.ClusterOwner(s.cluster)
 	if !util.HasExactOwnerRef(s.installation.OwnerReferences, owner) {
 		_, err := r.patchMetadata(ctx, s, func(i *v1alpha1.AetherInstallation) {
 			i.OwnerReferences = util.EnsureOwnerRef(i.OwnerReferences, owner)
@@ -353,7 +347,7 @@ func (r *Reconciler) observeOtherRelease(ctx context.Context, s *scope) error {
 // reportOtherRelease sets the conditions of a Cluster that the rollout of the current release has not reached. Its
 // poll of the Nodes also updates the stored list of those that have the CNI plugin.
 func (r *Reconciler) reportOtherRelease(ctx context.Context, s *scope, inv *inventory) error {
-	if err := r.pollNodesAndCanary(ctx, s, inv); err != nil {
+	if err := r.refreshNodesIfDue(ctx, s, inv); err != nil {
 		return err
 	}
 

@@ -26,6 +26,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // Pod holds the few facts about an agent Pod that a gate needs.
@@ -59,6 +61,14 @@ func NewPod(pod *corev1.Pod) Pod {
 	return p
 }
 
+// RequiredTerms returns the terms of a Pod's required node affinity.
+func RequiredTerms(pod *corev1.PodSpec) []corev1.NodeSelectorTerm {
+	if pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
+		return nil
+	}
+	return ptr.Deref(pod.Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{}).NodeSelectorTerms
+}
+
 // NodeOf returns the name of the Node that a DaemonSet's Pod is for, even if the Pod has not been scheduled. The
 // DaemonSet controller specifies that Node in the Pod's affinity.
 func NodeOf(pod *corev1.Pod) string {
@@ -66,13 +76,7 @@ func NodeOf(pod *corev1.Pod) string {
 		return pod.Spec.NodeName
 	}
 
-	affinity := pod.Spec.Affinity
-	if affinity == nil || affinity.NodeAffinity == nil {
-		return ""
-	}
-
-	required := ptr.Deref(affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution, corev1.NodeSelector{})
-	for _, term := range required.NodeSelectorTerms {
+	for _, term := range RequiredTerms(&pod.Spec) {
 		if len(term.MatchFields) == 1 && len(term.MatchFields[0].Values) == 1 {
 			return term.MatchFields[0].Values[0]
 		}
@@ -138,12 +142,10 @@ func PastFailure(pod *corev1.Pod) string {
 		}
 	}
 
-	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return c.Message
-		}
+	isUnscheduled := func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse
 	}
-	return ""
+	return lists.First(pod.Status.Conditions, isUnscheduled).Message
 }
 
 // PodFailure returns the error of the first container of a Pod that cannot run, or "".

@@ -48,7 +48,7 @@ const (
 
 // Combiner combines status writes that only report progress. A status write costs the API server as much as
 // creating a Machine, and a starting Machine changes many times. Results and problems are never delayed. The zero
-// value is ready to use. A nil Combiner delays nothing.
+// value is ready to use.
 type Combiner struct {
 	mu sync.Mutex
 	// pending holds the objects whose status is waiting.
@@ -206,7 +206,7 @@ func haveSameResult(a, b metav1.Condition) bool {
 
 // WriteCombined is like [Write], but postpones a status that only reports progress. It adds that delay, and
 // [RequeueForVerdict], to the result.
-func WriteCombined[S any, T object[S]](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
+func WriteCombined[T Object](ctx context.Context, w Writer, c *Combiner, owned OwnedFields[T], before, updated T, result ctrl.Result) (ctrl.Result, error) {
 	result = util.LowestNonZeroResult(result, RequeueForVerdict(updated))
 	if delay := c.Delay(before, updated, time.Now()); delay > 0 {
 		return util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: delay}), nil

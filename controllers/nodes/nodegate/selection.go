@@ -37,28 +37,15 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // clusterList is the content of NodeGateClustersAnnotation. It maps the name of each Cluster that may have the
 // gate's taint to the time at which the gate first applied to it.
 type clusterList map[string]time.Time
 
-// listedClusters parses a NodeGate's annotation. It accepts an entry without a valid time, because dropping
-// the entry could leave a taint behind.
-func listedClusters(g *v1alpha1.NodeGate) clusterList {
-	listed := clusterList{}
-	for entry := range strings.SplitSeq(g.Annotations[v1alpha1.NodeGateClustersAnnotation], ",") {
-		name, text, _ := strings.Cut(entry, "=")
-		since, err := time.Parse(time.RFC3339, text)
-		if err != nil {
-			since = g.CreationTimestamp.Time
-		}
-		if name = strings.TrimSpace(name); name != "" {
-			listed[name] = since
-		}
-	}
-	return listed
-}
+// listedClusters returns the content of a NodeGate's annotation.
+func listedClusters(g *v1alpha1.NodeGate) clusterList { return gate.ListedClusters(g) }
 
 func (l clusterList) has(cluster string) bool {
 	_, found := l[cluster]
@@ -67,10 +54,7 @@ func (l clusterList) has(cluster string) bool {
 
 // String formats the list for the annotation.
 func (l clusterList) String() string {
-	var entries []string
-	for _, name := range slices.Sorted(maps.Keys(l)) {
-		entries = append(entries, name+"="+l[name].Format(time.RFC3339))
-	}
+	entries := lists.Map(slices.Sorted(maps.Keys(l)), func(name string) string { return name + "=" + l[name].Format(time.RFC3339) })
 	return strings.Join(entries, ",")
 }
 

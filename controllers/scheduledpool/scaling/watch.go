@@ -39,10 +39,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -53,11 +51,8 @@ import (
 
 // SetupWithManager registers one controller for MachineDeployments and one for MachinePools.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
-	r.confirmations = &memo.Requests{}
-	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
-	r.lastProbe = &lastProbe{}
-	r.sizeChecks = &risks.SizeChecks{Client: r.Client}
-	r.lookups = &risks.Lookups{Live: r.APIReader, Mapper: mgr.GetRESTMapper(), ClusterAPI: r.clusterAPI()}
+	r.Init()
+	r.PolicyInterval = policyInterval
 
 	b := r.newBuilder(mgr, &clusterv1.MachinePool{}, &clusterv1.MachinePoolList{}).
 		Watches(&clusterv1.Machine{}, poolInLabel(clusterv1.MachinePoolNameLabel), builder.WithPredicates(predicate.Or[client.Object](predicate.AnnotationChangedPredicate{}, scaledown.MachineChanged())))
@@ -78,11 +73,10 @@ func (r *Reconciler) newBuilder(mgr ctrl.Manager, object client.Object, list cli
 	ofSchedule := handler.EnqueueRequestsFromMapFunc(r.poolsUsing(kind))
 	return ctrl.NewControllerManagedBy(mgr).
 		For(object).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or(topologyChanged(), versionChanged(), controlPlaneChanged()))).
+		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.Or[client.Object](topologyChanged(), versionChanged(), controlPlaneChanged(), predicate.LabelChangedPredicate{}))).
 		Watches(&v1alpha1.ScheduledPool{}, handler.EnqueueRequestsFromMapFunc(r.poolsOf(kind)), builder.WithPredicates(scheduledPoolChanged())).
 		Watches(&v1alpha1.SharedSchedule{}, ofSchedule, builder.WithPredicates(predicate.GenerationChangedPredicate{})).
 		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(r.poolsIn(list)), builder.WithPredicates(bookings.Changed())).
-		Watches(&clusterv1.Cluster{}, handler.EnqueueRequestsFromMapFunc(r.poolsIn(list)), builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		Watches(&v1alpha1.ScheduleOverride{}, ofSchedule)
 }
 

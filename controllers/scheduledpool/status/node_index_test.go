@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/leftnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -96,7 +97,7 @@ func TestReconcilerWarnsAboutADeadNodeUntilItCanDeleteIt(t *testing.T) {
 		r := restarted(c, true)
 		r.Nodes = workloadtest.Connect(&workload.Nodes{}, dev, remote)
 		r.ListNodes = r.Nodes.List
-		r.Closer = leftbehind.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
+		r.Closer = leftnodes.Closer{Nodes: r.Nodes, APIReader: c, Recorder: r.Recorder, Deletions: &leftbehind.MachineDeletions{}}
 		r.Closer.Deletions.Record(dev, node.Name, noon)
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())
@@ -120,7 +121,7 @@ func TestRestartedReconcilerReportsAHostThatReturnsUnderItsOwnName(t *testing.T)
 		r := restarted(c, true)
 		r.ListNodes = func(client.ObjectKey) ([]corev1.Node, bool) { return nodes, true }
 		remote := fake.NewClientBuilder().WithLists(&corev1.NodeList{Items: nodes}).Build()
-		r.Closer = leftbehind.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, dev, remote), APIReader: c, Recorder: r.Recorder}
+		r.Closer = leftnodes.Closer{Nodes: workloadtest.Connect(&workload.Nodes{}, dev, remote), APIReader: c, Recorder: r.Recorder}
 		r.indexOf(dev) // The reconcile of another ScheduledPool has already built the Cluster's index.
 		g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(sp)})).Error().NotTo(HaveOccurred())
 		g.Expect(c.Get(t.Context(), client.ObjectKeyFromObject(sp), sp)).To(Succeed())

@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/queue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -78,20 +79,16 @@ func (r *Reconciler) setupVariables(mgr ctrl.Manager, options controller.Options
 		}
 	}
 
-	itself := func(_ context.Context, cluster client.Object) []reconcile.Request {
-		return []reconcile.Request{{NamespacedName: client.ObjectKeyFromObject(cluster)}}
-	}
-
 	ofMember := enqueueClusterOfMember(r.Client)
 	watches := ctrl.NewControllerManagedBy(mgr).
 		Named(variablesControllerName).
 		WithOptions(options).
 		For(&clusterv1.Cluster{}, builder.WithPredicates(predicate.Or[client.Object](index.ClusterLifecycle(), connectionChanged, predicate.GenerationChangedPredicate{}))).
-		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(itself), builder.WithPredicates(bookings.Changed())).
+		Watches(&v1alpha1.Booking{}, bookings.EnqueueForCluster(workload.SameName), builder.WithPredicates(bookings.Changed())).
 		Watches(&clusterv1.MachineDeployment{}, ofMember).
 		Watches(&clusterv1.MachinePool{}, ofMember).
 		Watches(&clusterv1.Machine{}, ofMember)
-	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, itself, options.MaxConcurrentReconciles)
+	return nodes.Build(watches, &variablesReconciler{parent: r, whyUnschedulable: nodes.WhyUnschedulable, readNode: nodes.Cached}, workload.SameName, options.MaxConcurrentReconciles)
 }
 
 // enqueueClusterOfMember enqueues the Cluster of a pool or a Machine after batchDelay, if the Cluster has a topology
@@ -137,7 +134,7 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 	now := r.parent.Clock.Now()
 	reader := report.Reader{
 		Evaluator: &schedules.Evaluator{Reader: pool.Indexed(c), Now: now}, VariableEnabled: r.parent.VariableEnabled, Explainer: r.parent.explainer,
-		KnownOutage: r.parent.knownOutage,
+		KnownOutage: r.parent.KnownOutage,
 	}
 
 	stored, _ := r.histories.Load(req.NamespacedName)
@@ -177,27 +174,17 @@ func (r *variablesReconciler) Reconcile(ctx context.Context, req ctrl.Request) (
 
 // poolsOf returns the pools of a Cluster that this manager reconciles. They share memory with the cache.
 func (r *variablesReconciler) poolsOf(ctx context.Context, cluster *clusterv1.Cluster) (all []pool.Pool, err error) {
-	deployments := &clusterv1.MachineDeploymentList{}
-	machinePools := &clusterv1.MachinePoolList{}
-	for _, list := range []client.ObjectList{deployments, machinePools} {
+	for _, list := range []client.ObjectList{&clusterv1.MachineDeploymentList{}, &clusterv1.MachinePoolList{}} {
 		err := schedules.ListInCluster(ctx, pool.Indexed(r.parent.Client), list, client.ObjectKeyFromObject(cluster))
 		if availability.Ignore(err) != nil {
 			return nil, err
 		}
-	}
 
-	add := func(o client.Object) {
-		if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
-			all = append(all, pool.Of(o))
+		for _, o := range object.ItemsOf(list) {
+			if index.Ours(o, r.parent.WatchFilterValue) && o.GetDeletionTimestamp().IsZero() {
+				all = append(all, pool.Of(o))
+			}
 		}
-	}
-
-	for i := range deployments.Items {
-		add(&deployments.Items[i])
-	}
-
-	for i := range machinePools.Items {
-		add(&machinePools.Items[i])
 	}
 	return all, nil
 }
@@ -244,22 +231,15 @@ func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found 
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-
-	mp, isMachinePool := p.Object.(*clusterv1.MachinePool)
-	if isMachinePool {
-		return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachinePool](failed), mp, updated.(*clusterv1.MachinePool))
-	}
-
-	md := p.Object.(*clusterv1.MachineDeployment)
-	return status.Write(ctx, writer, ownedVerdict[*clusterv1.MachineDeployment](failed), md, updated.(*clusterv1.MachineDeployment))
+	return status.Write(ctx, writer, ownedVerdict(failed), p.Object.(status.Object), updated)
 }
 
 // ownedVerdict returns the part of a pool's status that this controller writes. It replaces LastWindowFailed, because
 // an update of that condition would keep the time of an earlier failure.
-func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFields[T] {
-	return status.OwnedFields[T]{
+func ownedVerdict(failed *v1alpha1.FailedWindow) status.OwnedFields[status.Object] {
+	return status.OwnedFields[status.Object]{
 		Conditions: []string{pool.ScheduleVerdictCondition},
-		Copy: func(_, to T) {
+		Copy: func(_, to status.Object) {
 			if equality.Semantic.DeepEqual(failed, pool.Of(to).FailureIn(pool.LastWindowFailedCondition)) {
 				return
 			}
@@ -268,7 +248,7 @@ func ownedVerdict[T status.Object](failed *v1alpha1.FailedWindow) status.OwnedFi
 				status.Set(to, pool.FailureCondition(*failed))
 			}
 		},
-		Events: func(before, updated T, emit status.EmitFunc) {
+		Events: func(before, updated status.Object, emit status.EmitFunc) {
 			p := pool.Of(updated)
 			report.EmitFailedWindow(p.String(), pool.Of(before).FailureIn(pool.LastWindowFailedCondition), p.FailureIn(pool.LastWindowFailedCondition), emit)
 		},

@@ -126,14 +126,14 @@ func TestLoweringKeepsAShortageUnlessThePoolHasTheNodesOfEveryWindow(t *testing.
 		},
 		"the window is moved while the manager is down": func(f *fixture) {
 			f.missFirstWindow()
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			f.sp.Spec.Schedule.HoursOfDay = []string{"18-21"}
 			f.observeAt(2*time.Hour, 0, 0)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			run(f)
 			f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow).NotTo(BeNil())
 		})
@@ -144,7 +144,7 @@ func TestLoweringKeepsTheFailureOfAnotherWindowThatStillNeedsMoreNodes(t *testin
 	for name, hours := range map[string]string{"the window ends": "8-9", "the window is moved": "20-21"} {
 		t.Run(name, func(t *testing.T) {
 			f := newFixture(t)
-			f.keptObserver = &Observer{}
+			f.keptObserver = f.newObserver()
 			*f.sp.Spec.Inside.Replicas = 1
 			peak := f.addPeak("8-9", 2)
 			f.missFirstWindow()

@@ -25,6 +25,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -54,13 +55,12 @@ const (
 // ClassOf returns the class of an error, which may be nil.
 func ClassOf(err error) Class {
 	var response apierrors.APIStatus
-	var lookup *net.DNSError
 	switch {
 	case err == nil:
 		return Class{}
 	case errors.As(err, &response):
 		return Class{kind: rejected, code: int(response.Status().Code)}
-	case errors.As(err, &lookup):
+	case errors.As(err, new(*net.DNSError)):
 		return Class{kind: unresolved}
 	case isCertificateError(err):
 		return Class{kind: certificate}
@@ -81,20 +81,15 @@ func IsTimeout(err error) bool {
 
 // isCertificateError reports whether the client rejected the server's certificate, or the server sent a TLS alert.
 func isCertificateError(err error) bool {
-	var unverified *tls.CertificateVerificationError
 	var operation *net.OpError
-	return errors.As(err, &unverified) || (errors.As(err, &operation) && operation.Op == "remote error")
+	return errors.As(err, new(*tls.CertificateVerificationError)) || (errors.As(err, &operation) && operation.Op == "remote error")
 }
 
 // isRefusal includes all the ways in which a load balancer without a backend ends a connection. They alternate, so
 // separate classes would cause status writes.
 func isRefusal(err error) bool {
-	for _, ending := range []error{syscall.ECONNREFUSED, syscall.ECONNRESET, syscall.EPIPE, io.EOF, io.ErrUnexpectedEOF} {
-		if errors.Is(err, ending) {
-			return true
-		}
-	}
-	return utilnet.IsProbableEOF(err)
+	endings := []error{syscall.ECONNREFUSED, syscall.ECONNRESET, syscall.EPIPE, io.EOF, io.ErrUnexpectedEOF}
+	return slices.ContainsFunc(endings, func(ending error) bool { return errors.Is(err, ending) }) || utilnet.IsProbableEOF(err)
 }
 
 // Explain returns the problem and its remedy. secret is the name of the Cluster's kubeconfig Secret.
