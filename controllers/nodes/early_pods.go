@@ -81,8 +81,8 @@ func (k *Keeper) checkEarlyPods(ctx context.Context, req reconcile.Request, in d
 func (k *Keeper) repair(ctx context.Context, req reconcile.Request, in decide.Input, node *corev1.Node, last earlyPodCheck, now time.Time) earlyPodCheck {
 	cluster := client.ObjectKeyFromObject(in.Cluster)
 	var early []corev1.Pod
-	listed := k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
-		early, err = k.listEarlyPods(ctx, cluster, node)
+	listed := k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) (err error) {
+		early, err = k.listEarlyPods(ctx, live, cluster, node)
 		return err
 	})
 
@@ -117,12 +117,9 @@ func warnAbout(warning string, now time.Time, recheckAfter time.Duration) earlyP
 	return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true, Warning: warning, RecheckAfter: recheckAfter}, due: now.Add(recheckAfter)}
 }
 
-func (k *Keeper) listEarlyPods(ctx context.Context, cluster client.ObjectKey, node *corev1.Node) ([]corev1.Pod, error) {
+func (k *Keeper) listEarlyPods(ctx context.Context, live client.Reader, cluster client.ObjectKey, node *corev1.Node) ([]corev1.Pod, error) {
 	list := &corev1.PodList{}
-	err := k.Clusters.Do(ctx, cluster, func(live client.Client) error {
-		return live.List(ctx, list, client.MatchingFields{"spec.nodeName": node.Name})
-	})
-	if err != nil {
+	if err := live.List(ctx, list, client.MatchingFields{"spec.nodeName": node.Name}); err != nil {
 		return nil, err
 	}
 

@@ -78,8 +78,8 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	}
 
 	suspects := leftbehind.OfScheduledMachine(sm, hostNames, linked)
-	if hasNode { // The closing taint of a Ready Node is removed in the request that adds the declared taints.
-		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.IsReady && s.Name == in.Machine.Status.NodeRef.Name })
+	if hasNode { // decide.For reopens the Machine's own Node.
+		suspects = slices.DeleteFunc(suspects, func(s leftbehind.Suspect) bool { return s.Name == in.Machine.Status.NodeRef.Name })
 	}
 
 	found, err := leftbehind.Find(ctx, r.Client, cluster, suspects)

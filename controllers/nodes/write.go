@@ -27,7 +27,6 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
@@ -50,7 +49,7 @@ func (k *Keeper) write(ctx context.Context, live client.Client, in decide.Input,
 		written, err = taints.Apply(ctx, live, d.Node, plan)
 	} else {
 		plan = d.Patch.Taints
-		written, err = taints.Write(ctx, live, d.Patch.Before, v1alpha1.NodeFieldManager, d.Patch.After.DeepCopyInto)
+		written, err = taints.Write(ctx, live, d.Patch.Before, d.Patch.FieldManager, d.Patch.After.DeepCopyInto)
 	}
 
 	if err == nil && !plan.Empty() {

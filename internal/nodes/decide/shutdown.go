@@ -68,7 +68,8 @@ func (in *Input) WantsCordon() bool { return in.Cordon != nil && *in.Cordon != s
 type Patch struct {
 	Before, After *corev1.Node
 	// Taints lists the changes to the taints.
-	Taints taints.Plan
+	Taints       taints.Plan
+	FieldManager string
 }
 
 // patchFor returns nil if the Node needs no patch. state is that of the declared taints.
@@ -78,7 +79,7 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 		return nil
 	}
 
-	p := Patch{Before: before, After: before.DeepCopy(), Taints: taints.Plan{Taints: before.Spec.Taints}}
+	p := Patch{Before: before, After: before.DeepCopy(), Taints: taints.Plan{Taints: before.Spec.Taints}, FieldManager: v1alpha1.NodeFieldManager}
 	if in.Cordon != nil {
 		in.Cordon.SetOn(p.After)
 	}
@@ -92,13 +93,16 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 		setLabels(p.After, in.Labels)
 	}
 
-	if s.HasNoEarlyPods {
+	switch {
+	case !equality.Semantic.DeepEqual(p.Before, p.After):
+		return &p
+	case s.HasNoEarlyPods:
 		delete(p.After.Annotations, v1alpha1.LateTaintsAnnotation)
-	}
-	if equality.Semantic.DeepEqual(p.Before, p.After) {
+		p.FieldManager = taints.NewNodeFieldManager
+		return &p
+	default:
 		return nil
 	}
-	return &p
 }
 
 // setShutdownTaints changes the closing taint and the notices. A Node gets no notice before it is Ready, because the Pods

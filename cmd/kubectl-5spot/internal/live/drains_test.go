@@ -30,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func TestDrainsNamesOnlyThePodsForWhichADrainWaits(t *testing.T) {
@@ -45,14 +46,16 @@ func TestDrainsNamesOnlyThePodsForWhichADrainWaits(t *testing.T) {
 		machine.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(sm, kinds.ScheduledMachine)}
 		machine.Status.NodeRef.Name = nodeRef
 		c, _ := countingClient(g, []client.Object{
-			machine, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "dev"}}, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}},
+			machine, &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "dev"}},
+		})
+		workload := workloadtest.WithPods(
 			pod("web", "node", corev1.PodRunning, nil), pod("render", "node", corev1.PodRunning, waitCompleted),
 			pod("finished", "node", corev1.PodSucceeded, waitCompleted), pod("skipped", "node", corev1.PodRunning, map[string]string{clusterv1.PodDrainLabel: "skip"}),
 			pod("unlinked", "desk", corev1.PodRunning, nil),
-		})
+		)
 
 		r := NewReader(c, "team")
-		_, _ = r.snapshot.workloads.Get(clusterKey(machine), func() (*listing.Client, error) { return listing.NewClient(c, ""), nil })
+		_, _ = r.snapshot.workloads.Get(clusterKey(machine), func() (*listing.Client, error) { return listing.NewClient(workload, ""), nil })
 		g.Expect(r.Drains(t.Context(), sm, Pending{}, time.Now())).To(ConsistOf(And(HaveField("Err", Succeed()), HaveField("Pods", want))))
 	}
 }
