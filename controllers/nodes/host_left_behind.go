@@ -22,12 +22,14 @@ import (
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
@@ -52,7 +54,7 @@ func keepUnreportedName(sm *v1alpha1.ScheduledMachine, in decide.Input) {
 	if sm.Status.NodeRef != nil || conditions.Has(sm, v1alpha1.NodeLeftBehindCondition) {
 		return
 	}
-	hostNames := slices.DeleteFunc(in.LikelyNodeNames(), func(name string) bool { return name == sm.Name })
+	hostNames := slices.DeleteFunc(capi.LikelyNodeNames(in.Machine), func(name string) bool { return name == sm.Name })
 	sm.Status.LastNodeName = cmp.Or(in.Machine.Status.NodeRef.Name, cmp.Or(hostNames...), sm.Status.LastNodeName)
 }
 
@@ -71,7 +73,7 @@ func (r *Reconciler) reconcileLeftNodes(ctx context.Context, sm *v1alpha1.Schedu
 	}
 
 	cluster := client.ObjectKeyFromObject(in.Cluster)
-	hostNames := in.LikelyNodeNames()
+	hostNames := capi.LikelyNodeNames(cmp.Or(in.Machine, &clusterv1.Machine{ObjectMeta: sm.ObjectMeta}))
 	linked, known := r.Nodes.Lookup(cluster, append([]string{sm.Status.LastProviderID, sm.Status.LastNodeName}, hostNames...))
 	if !known {
 		return ctrl.Result{RequeueAfter: leftbehind.RecheckInterval}, nil

@@ -139,7 +139,7 @@ func (f *fleet) machineOfNode(cluster *clusterv1.Cluster, node *corev1.Node) *cl
 	name, isLinked := node.Annotations[clusterv1.MachineAnnotation]
 	if !isLinked && node.Spec.ProviderID == "" { // The manager also drains a Node that only its name links to a Machine.
 		for _, machine := range f.sortedMachines() {
-			if clusterOf(machine) == clusterOf(cluster) && slices.Contains(capi.LikelyNodeNames(machine), node.Name) {
+			if clusterOf(machine) == clusterOf(cluster) && capi.LinkOf(machine, node) >= capi.SameName {
 				return machine
 			}
 		}
