@@ -54,7 +54,7 @@ var _ = It("The holdUntilTainted variable removes the pending taint in one write
 			g.Expect(environment.Condition(&machines[0], v1alpha1.NodeTaintedCondition)).To(Equal("True/Applied"))
 			node := machines[0].Status.NodeRef.Name
 			g.Expect(expectations.NodeTaints(ctx, workload.Client, node)(g)).To(ConsistOf(want))
-			g.Expect(expectations.Writes(workload.ControlPlane, expectations.ByManager, "nodes", client.ObjectKey{Name: node})).To(HaveLen(1))
+			g.Expect(expectations.Writes(workload.ControlPlane, expectations.ByManagerExceptForNewNodes, "nodes", client.ObjectKey{Name: node})).To(HaveLen(1))
 		}).Should(Succeed(), pool)
 	}
 })
