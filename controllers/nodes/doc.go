@@ -24,9 +24,12 @@ limitations under the License.
 //
 // Both build a [decide.Input]. [decide.For] plans the changes from the cached Node, and write in write.go sends them:
 //
-//   - A declared taint is added or removed by a server-side apply, together with the record of its ownership.
-//   - The cordon is a patch. A drain requests it by storing its start on the Machine, and evicts nothing until it is there.
-//   - Nothing is written while [pause.Forbids] forbids upkeep.
+//   - A declared taint is added or removed by a server-side apply, together with the record of its ownership. The rules are in
+//     internal/taints/rules.go.
+//   - The cordon is a patch, from internal/machine/shutdown/cordon.go. A drain requests it by storing its start on the Machine,
+//     and evicts nothing until it is there.
+//   - Nothing is written while [pause.Forbids] forbids upkeep for the Cluster, the Machine or its ScheduledMachine. A paused pool
+//     keeps its declared taints, and asks for no cordon.
 //
 // The subdirectories have the manager's other writers of Nodes. They cannot be part of this controller: newnodes and nodegate
 // act before a Node is linked to a Machine, leftnodes after its Machine is gone, and sweep on all Nodes of a cluster.

@@ -85,7 +85,7 @@ func (l *lateNode) checkAfter(d time.Duration, wasWritten bool) report.EarlyPods
 	l.now = l.now.Add(d)
 	check := l.keeper.checkEarlyPods(l.Context(), reconcile.Request{}, fixtures.Input(), storedNode(l.T, l.remote), wasWritten, l.now)
 	checked := decide.Snapshot{Node: storedNode(l.T, l.remote), HasNoEarlyPods: check.foundNone}
-	NewWithT(l).Expect(l.keeper.continueShutdown(l.Context(), reconcile.Request{}, fixtures.Input(), &checked).Err).To(Succeed())
+	NewWithT(l).Expect(l.keeper.continueShutdown(l.Context(), reconcile.Request{}, fixtures.Input(), checked).Err).To(Succeed())
 	return check.EarlyPods
 }
 

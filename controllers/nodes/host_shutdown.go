@@ -94,8 +94,9 @@ func (r *Reconciler) addShutdown(ctx context.Context, objects inputs.Objects, in
 		in.Closing, in.CountsWork = decide.Add, true
 	}
 
-	isOrphaning := slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents) && !sm.DeletionTimestamp.IsZero()
-	in.Cordon = r.cordonOf(ctx, objects.Cluster, objects.Machine, !isOrphaning)
+	// Another finalizer can keep the ScheduledMachine after it has orphaned its Machine.
+	deletesMachine := slices.Contains(sm.Finalizers, v1alpha1.ScheduledMachineFinalizer) && !slices.Contains(sm.Finalizers, metav1.FinalizerOrphanDependents)
+	in.Cordon = r.cordonOf(ctx, objects.Cluster, objects.Machine, sm.DeletionTimestamp.IsZero() || deletesMachine)
 	switch {
 	case in.WantsCordon():
 	case reclaim.IsUnderWay(objects, in.ScheduleTime):

@@ -106,10 +106,7 @@ func (k *Keeper) reconcile(ctx context.Context, req reconcile.Request, in decide
 
 	switch {
 	case isCurrent: // A declared taint that is refused must not keep the Node from being closed or cordoned.
-		o.Shutdown = k.continueShutdown(ctx, req, in, &s)
-		if o.Last.Node != nil {
-			o.Last.Node = s.Node
-		}
+		o.Shutdown = k.continueShutdown(ctx, req, in, s)
 	case o.Result.Outcome == workload.Done: // The cache is stale or unreadable, and its update triggers another reconcile.
 		o.Shutdown.Outcome = workload.Waiting
 	default:
@@ -118,17 +115,23 @@ func (k *Keeper) reconcile(ctx context.Context, req reconcile.Request, in decide
 	return report.Of(in, o, time.Now()), errors.Join(o.Result.Err, o.Shutdown.Err)
 }
 
-// continueShutdown patches the Node of the snapshot if it needs that, and then counts its work if the input asks for it.
-func (k *Keeper) continueShutdown(ctx context.Context, req reconcile.Request, in decide.Input, s *decide.Snapshot) (r report.Shutdown) {
+// continueShutdown patches the Node and updates it in the snapshot, and then counts its work if the input asks for it.
+func (k *Keeper) continueShutdown(ctx context.Context, req reconcile.Request, in decide.Input, s decide.Snapshot) (r report.Shutdown) {
+	const maxPatches = 2 // One is for the cordon, and one for the rest. A webhook can undo either.
 	r.Outcome = workload.Done
-	if d := decide.For(in, *s); d.Patch != nil {
+	for i := 0; i < maxPatches && r.Outcome == workload.Done; i++ {
+		patch := decide.For(in, s).Patch
+		if patch == nil {
+			break
+		}
+
 		r.Result = k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) error {
-			written, err := k.write(ctx, live, in, decide.Decision{Patch: d.Patch})
+			written, err := k.write(ctx, live, in, decide.Decision{Patch: patch})
 			if errors.Is(err, taints.ErrNodeGone) {
 				return taints.ErrStale // The cache is about to show that.
 			}
-			if err == nil && s.Node != nil {
-				s.Node = written
+			if err == nil {
+				*patch.Before = *written // It is the snapshot's own copy.
 			}
 			return err
 		})
@@ -137,5 +140,5 @@ func (k *Keeper) continueShutdown(ctx context.Context, req reconcile.Request, in
 	if r.Outcome != workload.Done || !in.CountsWork {
 		return r
 	}
-	return k.countWork(ctx, req, in, *s)
+	return k.countWork(ctx, req, in, s)
 }

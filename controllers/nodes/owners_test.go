@@ -33,6 +33,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
@@ -51,7 +52,7 @@ import (
 )
 
 const (
-	testNotice   = v1alpha1.NoticeTaintPrefix + "2h"
+	testNotice = v1alpha1.NoticeTaintPrefix + "2h"
 	adminTaint = "example.com/admin"
 )
 
@@ -216,6 +217,15 @@ func (o *owned) pauseMachine(isPaused bool) {
 
 func (o *owned) pauseCluster() { o.edit(o.cluster, func() { o.cluster.Spec.Paused = new(true) }) }
 
+// pauseOwner pauses the ScheduledMachine or the pool.
+func (o *owned) pauseOwner() {
+	var owner client.Object = &clusterv1.MachineDeployment{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "workers"}}
+	if o.sm != nil {
+		owner = o.sm
+	}
+	o.edit(owner, func() { annotations.AddAnnotations(owner, map[string]string{clusterv1.PausedAnnotation: ""}) })
+}
+
 func TestEachOwnerGetsTheSameNode(t *testing.T) {
 	const team, closing = "team", "closing"
 	stages := func(all ...scaledown.Stage) func(*owned) {
@@ -267,6 +277,7 @@ func TestEachOwnerGetsTheSameNode(t *testing.T) {
 		"a pre-drain hook comes first":      {steps{hook, drain}, []string{team, testNotice}, false},
 		"a paused Cluster keeps its taints": {steps{(*owned).pauseCluster, declareOther}, []string{team}, false},
 		"a paused Cluster keeps its cordon": {steps{drain, (*owned).pauseCluster, cancel}, []string{team, testNotice}, true},
+		"a paused owner asks for no cordon": {steps{drain, (*owned).pauseOwner, onNode(func(n *corev1.Node) { n.Spec.Unschedulable = false })}, []string{team, testNotice}, false},
 		"a paused Machine keeps its taints": {steps{pauseMachine, declareOther}, []string{team}, false},
 		"a paused Machine is not shut down": {steps{pauseMachine, closeNode, drain}, []string{team}, false},
 		"a cancellation outlasts the pause": {steps{closeNode, drain, pauseMachine, cancel, unpauseMachine}, []string{team}, false},
@@ -353,6 +364,32 @@ func TestEachOwnerReportsARefusedCordonUntilItSucceeds(t *testing.T) {
 			workloadtest.Connect(&o.Nodes.Nodes, cluster, o.remote)
 			_, _, problem = o.work()
 			o.g.Expect(problem).To(BeEmpty())
+		})
+	}
+}
+
+func TestEachOwnerGetsItsCordonAlthoughAPolicyRefusesTheTaints(t *testing.T) {
+	refusal := apierrors.NewForbidden(corev1.Resource("nodes"), "a", errors.New("denied by policy"))
+	for kind, owner := range owners {
+		t.Run(kind, func(t *testing.T) {
+			o := newOwned(t, owner)
+			o.pauseMachine(true)
+			o.enter(scaledown.Draining)
+			o.pauseMachine(false)
+			workloadtest.Connect(&o.Nodes.Nodes, client.ObjectKeyFromObject(o.cluster), interceptor.NewClient(o.remote.(client.WithWatch), interceptor.Funcs{
+				Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {
+					return refusal
+				},
+				Patch: func(ctx context.Context, c client.WithWatch, node client.Object, patch client.Patch, options ...client.PatchOption) error {
+					if slices.Contains(fixtures.TaintKeys(node.(*corev1.Node)), testNotice) {
+						return refusal
+					}
+					return c.Patch(ctx, node, patch, options...)
+				},
+			}))
+
+			o.g.Expect(o.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(o.machine)})).Error().To(MatchError(refusal))
+			o.g.Expect(storedNode(t, o.remote).Spec.Unschedulable).To(BeTrue())
 		})
 	}
 }

@@ -57,13 +57,18 @@ func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, mach
 
 	ctx = withCluster(ctx, cluster.Namespace, cluster.Name)
 	in := decide.Input{Object: machine, Cluster: cluster, Machine: machine, Scope: decide.ShutdownTaints}
-	isDeclared, err := r.addDeclaredTaints(ctx, &in)
+	sources, err := r.readSources(ctx, cluster, machine)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
+
+	isDeclared, err := r.addDeclaredTaints(ctx, sources, &in)
 	hasStep := index.Ours(cluster, r.WatchFilterValue) && r.hasShutdownStep(machine)
 	if err != nil || in.Scope != decide.AllTaints && !hasStep {
 		return ctrl.Result{}, err
 	}
 
-	r.addPoolShutdown(ctx, &in)
+	r.addPoolShutdown(ctx, sources, &in)
 	node, err := r.Nodes.reconcile(ctx, req, in, func(ctx context.Context) (bool, error) {
 		liveCluster := &clusterv1.Cluster{}
 		liveMachine, err := r.readLive(ctx, cluster, liveCluster, machine)
@@ -84,15 +89,14 @@ func (r *Reconciler) reconcileMember(ctx context.Context, req ctrl.Request, mach
 
 // addDeclaredTaints adds the taints of the Machine's pool and of the variable nodeTaints. It widens the scope if any are
 // declared, or may have to be removed. A pending taint in the Machine's spec.taints counts as an empty declaration.
-func (r *Reconciler) addDeclaredTaints(ctx context.Context, in *decide.Input) (isDeclared bool, _ error) {
+func (r *Reconciler) addDeclaredTaints(ctx context.Context, sources declared.Sources, in *decide.Input) (isDeclared bool, _ error) {
 	machine := in.Machine
-	sources, err := r.readSources(ctx, in.Cluster, machine)
 	ref, inTopology := variables.PoolOf(machine)
 	hasPool := sources.Pool.Object != nil
 	hasVariables := inTopology && in.Cluster.Spec.Topology.IsDefined() && !r.IgnoreVariable
 	isWatched := index.Ours(machine, r.WatchFilterValue) || hasPool && index.Ours(sources.Pool, r.WatchFilterValue)
-	if err != nil || !isWatched || !hasPool && !hasVariables || !machine.DeletionTimestamp.IsZero() {
-		return false, err
+	if !isWatched || !hasPool && !hasVariables || !machine.DeletionTimestamp.IsZero() {
+		return false, nil
 	}
 
 	ofPool := declared.TaintsOf(sources)

@@ -19,7 +19,9 @@ package nodes
 import (
 	"context"
 	"maps"
+	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -30,7 +32,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -40,7 +44,7 @@ import (
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=patch
 
 // hasShutdownStep reports whether the scaler has asked for a step in the Machine's annotation, or something must be undone
-// that no owner wants: the drain of an orphaned Machine, or the closing taint of a Node that has a Machine again.
+// that no owner wants: the shutdown of an orphaned Machine, or the closing taint of a Node that has a Machine again.
 func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
 	state := scaledown.ShutdownOf(machine)
 	if !machine.DeletionTimestamp.IsZero() { // The Pods that have outlasted a drain can finish while a volume keeps their host.
@@ -52,7 +56,8 @@ func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
 	}
 
 	node := r.peek(machine)
-	hasLeftover := node != nil && (taints.IsLeftBehind(node) || shutdown.HasOwnCordon(node))
+	isOfShutdown := func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || taints.IsNotice(t.Key) }
+	hasLeftover := node != nil && (slices.ContainsFunc(node.Spec.Taints, isOfShutdown) || shutdown.HasOwnCordon(node))
 	return state.Stage != "" || isDrainCancelled(machine) || hasLeftover
 }
 
@@ -62,7 +67,7 @@ func isDrainCancelled(machine *clusterv1.Machine) bool {
 }
 
 // addPoolShutdown declares what the stage in the Machine's annotation asks for.
-func (r *Reconciler) addPoolShutdown(ctx context.Context, in *decide.Input) {
+func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sources, in *decide.Input) {
 	state := scaledown.ShutdownOf(in.Machine)
 	in.ScheduleTime, in.ClosingTaint, in.Notices = r.Clock.Now(), v1alpha1.PoolClosingTaint, state.Notices
 	if !in.Machine.DeletionTimestamp.IsZero() {
@@ -72,6 +77,11 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, in *decide.Input) {
 
 	isCancelled := isDrainCancelled(in.Machine)
 	in.Cordon = r.cordonOf(ctx, in.Cluster, in.Machine, !isCancelled)
+	isPaused := func(sp *v1alpha1.ScheduledPool) bool { return pause.Forbids(pause.Lifecycle, nil, sp) }
+	if in.WantsCordon() && sources.Pool.Object != nil && (pause.Forbids(pause.Lifecycle, nil, sources.Pool) || slices.ContainsFunc(sources.Schedules, isPaused)) {
+		in.Cordon = nil // The drain is paused too.
+	}
+
 	in.NeedsFreshNode = isCancelled || state.Stage == scaledown.Reopening
 	switch state.Stage {
 	case scaledown.Closing:

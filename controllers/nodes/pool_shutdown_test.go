@@ -24,6 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -46,14 +47,22 @@ func TestCancelledShutdownLeavesNothingOnTheMachineOfAPool(t *testing.T) {
 	o.g.Expect(o.machine).To(And(HaveField("Annotations", BeEmpty()), HaveField("Status.Conditions", BeEmpty())))
 }
 
-func TestDrainOfAnOrphanedMachineIsCancelled(t *testing.T) {
-	o := newOwned(t, owners["ScheduledMachine"])
-	o.enter(scaledown.Draining)
-	o.g.Expect(o.Client.Delete(t.Context(), o.sm)).To(Succeed())
-	o.edit(o.machine, func() { o.machine.OwnerReferences = nil })
+func TestShutdownOfAnOrphanedMachineIsCancelled(t *testing.T) {
+	for _, stage := range []scaledown.Stage{scaledown.Notified, scaledown.Closing, scaledown.Draining} {
+		o := newOwned(t, owners["ScheduledMachine"])
+		o.enter(stage)
+		o.edit(o.sm, func() { o.sm.Finalizers = []string{"example.com/keep"} })
+		o.g.Expect(o.Client.Delete(t.Context(), o.sm)).To(Succeed())
+		o.edit(o.machine, func() {
+			o.machine.OwnerReferences = nil
+			o.machine.Labels = map[string]string{v1alpha1.ScheduledMachineLabel: o.sm.Name}
+		})
+		o.g.Expect(o.settle().Spec.Unschedulable).To(BeFalse(), "another finalizer keeps the ScheduledMachine")
 
-	o.g.Expect(o.settle()).To(And(HaveField("Spec.Unschedulable", false), HaveField("Spec.Taints", HaveLen(2))))
-	o.g.Expect(shutdown.DrainOf(o.machine)).To(BeZero())
+		o.edit(o.sm, func() { o.sm.Finalizers = nil })
+		o.g.Expect(fixtures.TaintKeys(o.settle())).To(ConsistOf("team", adminTaint), string(stage))
+		o.g.Expect(shutdown.DrainOf(o.machine)).To(BeZero())
+	}
 }
 
 func TestNodeThatWasLeftBehindIsReopenedForAMachineWithoutAnOwner(t *testing.T) {

@@ -101,7 +101,7 @@ type findings struct {
 	nodeCreated time.Time
 }
 
-// obstacle is an error that explains itself, and does not show that the cluster is unreachable.
+// obstacle is an error whose own text is reported. If it lasts, Cluster API may still succeed where the manager has failed.
 type obstacle struct{ error }
 
 // visit holds the objects of one attempt.

@@ -131,7 +131,7 @@ const (
 func SkipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }
 
 // RemainsOf returns what a terminating Machine shows about Cluster API's drain and wait for volumes. Cluster API does not
-// check the Pods after the drain, so a caller that finds none with [Node.Count] must clear Pods. now must be the real time.
+// check the Pods after the drain, so a caller that counts none must clear Pods. now must be the real time.
 func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
 	steps := ptr.Deref(m.Status.Deletion, clusterv1.MachineDeletionStatus{})
 	drainEnd := steps.WaitForNodeVolumeDetachStartTime.Time

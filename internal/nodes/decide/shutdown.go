@@ -72,7 +72,8 @@ type Patch struct {
 	FieldManager string
 }
 
-// patchFor returns nil if the Node needs no patch. state is that of the declared taints.
+// patchFor returns the next patch, or nil if the Node needs none. state is that of the declared taints. The cordon goes first
+// and alone, so that a policy that refuses a taint does not block a drain.
 func patchFor(in Input, s Snapshot, state State) *Patch {
 	before := cmp.Or(s.Node, s.Likely)
 	if before == nil {
@@ -84,7 +85,7 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 		in.Cordon.SetOn(p.After)
 	}
 
-	if s.Node != nil && in.Scope != NoTaints {
+	if s.Node != nil && in.Scope != NoTaints && equality.Semantic.DeepEqual(p.Before, p.After) {
 		if state == Due && taints.IsLeftBehind(before) { // Only the request that adds the declared taints reopens it.
 			in.Closing = max(in.Closing, Keep)
 		}
@@ -96,7 +97,7 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 	switch {
 	case !equality.Semantic.DeepEqual(p.Before, p.After):
 		return &p
-	case s.HasNoEarlyPods:
+	case s.HasNoEarlyPods && metav1.HasAnnotation(before.ObjectMeta, v1alpha1.LateTaintsAnnotation):
 		delete(p.After.Annotations, v1alpha1.LateTaintsAnnotation)
 		p.FieldManager = taints.NewNodeFieldManager
 		return &p
