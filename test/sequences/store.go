@@ -29,6 +29,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
@@ -76,8 +77,14 @@ var (
 
 func (*store) Scheme() *runtime.Scheme { return modelScheme() }
 
-// RESTMapper knows no kind, because the model has no provider's objects.
-func (*store) RESTMapper() meta.RESTMapper { return meta.MultiRESTMapper{} }
+// RESTMapper knows every kind of a provider. The only such object that the manager reads is the pool's template.
+func (*store) RESTMapper() meta.RESTMapper { return anyKind{} }
+
+type anyKind struct{ meta.RESTMapper }
+
+func (anyKind) RESTMapping(schema.GroupKind, ...string) (*meta.RESTMapping, error) {
+	return &meta.RESTMapping{}, nil
+}
 
 func (s *store) find(like client.Object, name string) int {
 	return slices.IndexFunc(s.objects, func(o client.Object) bool { return reflect.TypeOf(o) == reflect.TypeOf(like) && o.GetName() == name })
@@ -104,6 +111,10 @@ func items[T any](objects []*T) []T {
 func (s *store) pool() *clusterv1.MachineDeployment { return all[*clusterv1.MachineDeployment](s)[0] }
 
 func (s *store) Get(_ context.Context, key client.ObjectKey, into client.Object, options ...client.GetOption) error {
+	if template, isTemplate := into.(*unstructured.Unstructured); isTemplate { // Without a capacity, a warning would precede each failure.
+		return unstructured.SetNestedStringMap(template.Object, map[string]string{"cpu": "4", "memory": "16Gi"}, "status", "capacity")
+	}
+
 	i := s.find(into, key.Name)
 	if i < 0 {
 		return errNotFound
