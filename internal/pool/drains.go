@@ -27,11 +27,14 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // addManagersDrains counts the Machines that the manager is draining as surplus, and describes the longest removal.
 func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
+	var names []string
 	for _, m := range drainingMachines(machines) {
+		names = append(names, m.Name)
 		state := scaledown.ShutdownOf(m)
 		started := shutdown.DrainOf(m).Started
 		limit := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{})
@@ -48,6 +51,10 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 			progress.Removal = describeManagersDrain(m, state.Attempt)
 			progress.DrainIsUnlimited = limit.TimeoutOf(m) == 0 && !state.Attempt.IsOver
 		}
+	}
+
+	if progress.RefusedDrain != "" && len(names) > 1 {
+		progress.RefusedDrain = "Machines " + status.JoinTruncated(names) + " are still running, and " + progress.RefusedDrain
 	}
 }
 
