@@ -159,14 +159,12 @@ func (r *Reconciler) writeConditions(ctx context.Context, before, machine *clust
 
 // isCleanedUp reports whether the controller can stop managing the Machine's Node: the Node has neither
 // applied taints nor the pending taint, or it was deleted. A Node may still get the pending taint until it has joined
-// and Cluster API has initialized it. A notice must be gone too, because this reconcile may have restored it from a
-// stale Machine.
+// and Cluster API has initialized it.
 func isCleanedUp(in decide.Input, node report.Report) bool {
 	tainted := conditions.Get(in.Machine, v1alpha1.NodeTaintedCondition)
 	nodeDeleted := tainted.Reason == v1alpha1.NoNodeYetReason && in.Machine.Status.NodeRef.IsDefined()
-	hasTaints := len(node.Applied)+len(in.Notices) > 0
 	mayBeHeld := node.Uninitialized || conditions.IsTrue(in.Machine, v1alpha1.NodeHeldCondition)
-	return !hasTaints && !mayBeHeld && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
+	return len(node.Applied) == 0 && !mayBeHeld && (tainted.Status == metav1.ConditionTrue || nodeDeleted)
 }
 
 // stopManaging removes the conditions of a Machine that is cleaned up. They stay if its Node is missing only from the

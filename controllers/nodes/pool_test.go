@@ -155,7 +155,7 @@ func (m *member) reconcileTaints() (all []string) {
 	return all
 }
 
-func TestReconcileRemovesANoticeThatItRestoredAfterTheScheduledPoolWasDeleted(t *testing.T) {
+func TestReconcileRemovesANoticeAfterTheScheduledPoolWasDeleted(t *testing.T) {
 	const notice = v1alpha1.NoticeTaintPrefix + "2h"
 	g, m := NewWithT(t), newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason})
 	m.createPool()

@@ -79,14 +79,9 @@ func (n *Nodes) Build(b *builder.Builder, r reconcile.Reconciler, ofCluster hand
 	return err
 }
 
-// Attach is like [Nodes.Build] for a controller that polls, and therefore needs no events about connections.
+// Attach is like [Nodes.Build] for a controller that polls, and therefore needs no events about connections. Requests must be set.
 func (n *Nodes) Attach(c controller.Controller, workers int) error {
 	n.controller = c
-	if n.Requests == nil {
-		n.Requests = func(client.ObjectKey) handler.MapFunc {
-			return func(context.Context, client.Object) []reconcile.Request { return nil }
-		}
-	}
 	return c.Watch(n.Source(workers))
 }
 

@@ -20,7 +20,6 @@ package drains
 
 import (
 	"context"
-	"errors"
 	"maps"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -102,10 +101,9 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 	}
 
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
-	result := r.drain(ctx, cluster, machine, desired)
-	if !maps.Equal(desired.Annotations, machine.Annotations) {
-		_, err := status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
-		result.Err = errors.Join(result.Err, err)
+	result, err := r.drain(ctx, cluster, machine, desired)
+	if err == nil && !maps.Equal(desired.Annotations, machine.Annotations) {
+		_, err = status.Metadata(ctx, r.Client, machine, func(m *clusterv1.Machine) { m.Annotations = desired.Annotations })
 	}
-	return result.Requeue()
+	return result, err
 }

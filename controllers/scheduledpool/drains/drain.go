@@ -37,7 +37,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // maxAttemptBytes limits the message that an attempt stores on its Machine.
@@ -45,9 +44,9 @@ const maxAttemptBytes = 2048
 
 // drain makes one attempt to drain the Node, and sets its progress and result in desired. The start is stored before the
 // first attempt.
-func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) workload.Result {
+func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) (ctrl.Result, error) {
 	if conditions.IsTrue(machine, clusterv1.PausedCondition) { // The drain starts again when Cluster API has noticed the end of the pause.
-		return workload.Result{Outcome: workload.Done}
+		return ctrl.Result{}, nil
 	}
 
 	now := time.Now() // Not r.Clock, because drains are timed in real time, as in Cluster API.
@@ -55,7 +54,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	progress := scaledown.CurrentDrain(machine)
 	isPaused, resumedAt, err := r.pauseOfPool(ctx, machine, progress.Started)
 	if isPaused || err != nil { // The end of that pause does not change the Machine.
-		return workload.Result{Outcome: workload.Waiting, RetryAfter: drain.PollInterval, Err: err}
+		return ctrl.Result{RequeueAfter: drain.PollInterval}, err
 	}
 
 	state := scaledown.ShutdownOf(machine)
@@ -63,7 +62,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 		shutdown.Drain{Started: instants.Latest(now, resumedAt)}.SetOn(desired)
 		state.Attempt = scaledown.Attempt{}
 		state.SetOn(desired)
-		return workload.Result{Outcome: workload.Done}
+		return ctrl.Result{}, nil
 	}
 
 	report := drain.Report{IsOver: true, Progress: progress}
@@ -72,13 +71,13 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 		report = r.Drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
 	}
 	if report.Postponed {
-		return workload.Result{Outcome: workload.Done, RetryAfter: report.RetryAfter}
+		return ctrl.Result{RequeueAfter: report.RetryAfter}, nil
 	}
 
 	state.Attempt = attemptOf(report)
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)
-	return workload.Result{Outcome: workload.Done, RetryAfter: cmp.Or(report.RetryAfter, drain.PollInterval)} // A Pod that tolerates the cordon can still arrive.
+	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, drain.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
 }
 
 // pauseOfPool reports whether the Machine's pool or one of its ScheduledPools is paused. Otherwise, it returns when the last
