@@ -103,7 +103,7 @@ func (r *Reconciler) writeConditions(ctx context.Context, o *decide.Observed, al
 	}
 
 	writer := status.Writer{Client: r.Client, Recorder: r.Recorder}
-	return updated, status.Write(ctx, writer, ownedStatus, o.Pool.Object.(status.Object), updated)
+	return updated, status.Write(ctx, writer, ownedStatus, o.Pool.Object, updated)
 }
 
 // ownedStatus is the part of a pool's status that this controller writes. A Warning is emitted when a

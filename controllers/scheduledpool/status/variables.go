@@ -231,7 +231,7 @@ func writeVerdict(ctx context.Context, writer status.Writer, p pool.Pool, found 
 	} else {
 		status.Set(updated, pool.VerdictCondition(found.Finding))
 	}
-	return status.Write(ctx, writer, ownedVerdict(failed), p.Object.(status.Object), updated)
+	return status.Write(ctx, writer, ownedVerdict(failed), p.Object, updated)
 }
 
 // ownedVerdict returns the part of a pool's status that this controller writes. It replaces LastWindowFailed, because
