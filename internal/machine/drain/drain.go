@@ -138,7 +138,8 @@ type Request struct {
 	// Now is the real time.
 	Now time.Time
 	// Confirm reports before the first eviction whether the drain is still due. It is nil if that was confirmed before its start.
-	Confirm func(context.Context) (bool, error)
+	// The timeout of an attempt does not apply, because a slow management cluster would then prevent every eviction.
+	Confirm func() (bool, error)
 }
 
 // Drain evicts the Pods that are next in the drain order from a cordoned Node, and checks the volumes. Only an
@@ -222,7 +223,7 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 	}
 
 	if len(pods.Pods()) > 0 {
-		if err := d.roundOf(v.machine).confirm(ctx, r); err != nil {
+		if err := d.roundOf(v.machine).confirm(r); err != nil {
 			return err
 		}
 	}

@@ -185,7 +185,7 @@ func TestDrainIsConfirmedOnceAndOnlyBeforeAnEviction(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	answers := []bool{false, true}
 	r := f.request()
-	r.Confirm = func(context.Context) (isDue bool, _ error) {
+	r.Confirm = func() (isDue bool, _ error) {
 		isDue, answers = answers[0], answers[1:]
 		return isDue, nil
 	}

@@ -88,11 +88,11 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 }
 
 // confirm returns an error unless the owner has confirmed the drain once.
-func (r *round) confirm(ctx context.Context, request Request) (err error) {
+func (r *round) confirm(request Request) (err error) {
 	if r.isConfirmed || request.Confirm == nil {
 		return nil
 	}
-	if r.isConfirmed, err = request.Confirm(ctx); !r.isConfirmed {
+	if r.isConfirmed, err = request.Confirm(); !r.isConfirmed {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
 	}
 	return nil
