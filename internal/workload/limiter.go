@@ -64,6 +64,12 @@ func (l *clusterLimiter) source() source.Source {
 	})
 }
 
+func (l *clusterLimiter) enqueue(req reconcile.Request) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.queue.Add(req)
+}
+
 // tryAcquire takes one of a workload cluster's concurrency slots and reports whether it succeeded. On
 // success, the caller must call release. On failure, req is requeued when a slot becomes free.
 func (l *clusterLimiter) tryAcquire(cluster client.ObjectKey, req reconcile.Request) bool {

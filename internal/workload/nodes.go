@@ -110,6 +110,9 @@ func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv
 	return n.run(ctx, cluster, operation)
 }
 
+// Enqueue triggers a reconcile of the controller.
+func (n *Nodes) Enqueue(req reconcile.Request) { n.limiter.enqueue(req) }
+
 // DoLive is like [Nodes.Do], and passes a client without a cache to the operation.
 func (n *Nodes) DoLive(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context, client.Client) error) Result {
 	return n.Do(ctx, req, cluster, func(ctx context.Context) error {

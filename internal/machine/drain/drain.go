@@ -50,7 +50,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// PollInterval is the longest interval between two attempts. Pods and volumes are not watched.
+// PollInterval is the longest interval between two attempts.
 const PollInterval = 10 * time.Second
 
 // maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
@@ -63,8 +63,9 @@ type Drainer struct {
 	// ClusterAPI also lists the MachineDrainRules.
 	ClusterAPI
 
-	reads  SharedReads
-	rounds memo.Expiring[drainKey, *round]
+	reads   SharedReads
+	rounds  memo.Expiring[drainKey, *round]
+	watches memo.Reads[client.ObjectKey, *departures]
 }
 
 // Report is the result of one attempt.
@@ -99,6 +100,8 @@ type findings struct {
 	isEvicting bool
 	// nodeCreated is zero if the Node is missing or could not be read.
 	nodeCreated time.Time
+	// watchedFor is how long a watch will report the end of the evicted Pods, or zero if the drain must poll.
+	watchedFor time.Duration
 }
 
 // obstacle is an error whose own text is reported. If it lasts, Cluster API may still succeed where the manager has failed.
@@ -110,6 +113,8 @@ type visit struct {
 	machine *clusterv1.Machine
 	node    *corev1.Node
 	remote  client.Client
+	// watcher is nil if the client cannot watch.
+	watcher client.WithWatch
 	sender  eviction.Client
 	helper  *capidrain.Helper
 }
@@ -167,7 +172,7 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 	}
 
 	if result.Outcome == workload.Done && !report.IsOver {
-		report.RetryAfter = memory.nextDelay(len(found.running.Names), r.Now)
+		report.RetryAfter = max(memory.nextDelay(len(found.running.Names), r.Now), found.watchedFor)
 	}
 
 	failingSince := memory.noteAttempt(result, r.Now)
@@ -217,6 +222,8 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 		return obstacle{fmt.Errorf("no Pod is evicted until the manager has cordoned Node %s", v.node.Name)}
 	}
 
+	listed := &versionRecorder{Client: v.remote}
+	v.remote = listed
 	pods, onlyReturned, err := v.listWork(ctx)
 	if err != nil {
 		return err
@@ -239,6 +246,12 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 	for _, failure := range d.roundOf(v.machine).failures {
 		found.IsRefused = found.IsRefused || isRefusal(failure)
 		found.isEvicting = found.isEvicting || !isRefusal(failure)
+	}
+
+	// Nothing announces that a budget allows the next eviction, or that the Pod of an unreachable Node may be skipped.
+	waitsOnlyForStops := found.isEvicting && len(d.roundOf(v.machine).failures) == 0 && !noderefutil.IsNodeUnreachable(v.node)
+	if waitsOnlyForStops {
+		found.watchedFor = d.follow(ctx, v, result.PodsDeletionTimestampSet, listed.version)
 	}
 
 	found.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
@@ -276,7 +289,8 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 			}
 
 			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
-			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, sender: sender, helper: newHelper(rules, remote, node)})
+			watcher, _ := live.(client.WithWatch)
+			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, watcher: watcher, sender: sender, helper: newHelper(rules, remote, node)})
 		})
 	})
 }

@@ -92,7 +92,9 @@ func (r *round) confirm(request Request) (err error) {
 	if r.isConfirmed || request.Confirm == nil {
 		return nil
 	}
-	if r.isConfirmed, err = request.Confirm(); !r.isConfirmed {
+
+	r.isConfirmed, err = request.Confirm()
+	if !r.isConfirmed {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
 	}
 	return nil

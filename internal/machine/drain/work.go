@@ -47,6 +47,16 @@ func (s *SharedReads) ListWork(ctx context.Context, management client.Reader, re
 	return sortedNames(pods), nil
 }
 
+// unfinished selects the Pods that have neither succeeded nor failed.
+var unfinished = fields.AndSelectors(
+	fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
+	fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
+)
+
+func newPodMetadataList() *metav1.PartialObjectMetadataList {
+	return &metav1.PartialObjectMetadataList{TypeMeta: metav1.TypeMeta{APIVersion: "v1", Kind: "PodList"}}
+}
+
 // metadataClient answers a list of Pods with the metadata of the unfinished ones on a Node.
 type metadataClient struct {
 	client.Client
@@ -59,13 +69,9 @@ func (c metadataClient) List(ctx context.Context, list client.ObjectList, option
 		return c.Client.List(ctx, list, options...)
 	}
 
-	metadata := &metav1.PartialObjectMetadataList{}
-	metadata.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("PodList"))
-	err := c.Client.List(ctx, metadata, client.MatchingFieldsSelector{Selector: fields.AndSelectors(
-		fields.OneTermEqualSelector("spec.nodeName", c.node),
-		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodSucceeded)),
-		fields.OneTermNotEqualSelector("status.phase", string(corev1.PodFailed)),
-	)})
+	metadata := newPodMetadataList()
+	onNode := fields.AndSelectors(fields.OneTermEqualSelector("spec.nodeName", c.node), unfinished)
+	err := c.Client.List(ctx, metadata, client.MatchingFieldsSelector{Selector: onNode})
 	for _, pod := range metadata.Items {
 		pods.Items = append(pods.Items, corev1.Pod{ObjectMeta: pod.ObjectMeta})
 	}

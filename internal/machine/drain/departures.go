@@ -1,0 +1,135 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package drain
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/watch"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+)
+
+const (
+	// watchTime is the duration of a watch. It must be shorter than the timeout of a connection's requests.
+	watchTime = 9 * time.Second
+	// joinTime is how long other drains of the Cluster use that watch. Later ones start another.
+	joinTime = 3 * time.Second
+)
+
+// departures is a short watch on the Pods of a Cluster. It tells each drain when its evicted Pods have stopped.
+// It only triggers attempts, so a missed event costs time, but cannot end a drain.
+type departures struct {
+	ends time.Time
+	wake func(ctrl.Request)
+
+	mu   sync.Mutex
+	gone sets.Set[types.UID]
+	// awaited holds the Pods that remain for each Machine.
+	awaited map[client.ObjectKey]sets.Set[types.UID]
+}
+
+// follow arranges an attempt for the moment at which the Pods have stopped. It returns the delay before the attempt that
+// is due otherwise, or zero if the Pods cannot be watched. version is that of the list which had the Pods.
+func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod, version string) time.Duration {
+	if v.watcher == nil || version == "" { // A watch without a version would first send every Pod.
+		return 0
+	}
+
+	shared, err := d.watches.Get(ctx, client.ObjectKeyFromObject(v.cluster), memo.Freshness{MaxAge: joinTime, Now: time.Now()}, func() (*departures, error) {
+		return watchDepartures(ctx, v.watcher, version, d.Nodes.Enqueue)
+	})
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Info("Failed to watch the evicted Pods; will poll them", "error", err.Error())
+		return 0
+	}
+
+	shared.await(client.ObjectKeyFromObject(v.machine), pods)
+	return time.Until(shared.ends)
+}
+
+func watchDepartures(ctx context.Context, live client.WithWatch, version string, wake func(ctrl.Request)) (*departures, error) {
+	d := &departures{ends: time.Now().Add(watchTime), wake: wake, gone: sets.New[types.UID](), awaited: map[client.ObjectKey]sets.Set[types.UID]{}}
+	options := &client.ListOptions{FieldSelector: unfinished, Raw: &metav1.ListOptions{ResourceVersion: version, TimeoutSeconds: new(int64(watchTime.Seconds()))}}
+	changes, err := live.Watch(context.WithoutCancel(ctx), newPodMetadataList(), options)
+	if err != nil {
+		return nil, err
+	}
+
+	go func() {
+		for change := range changes.ResultChan() {
+			if pod, isPod := change.Object.(metav1.Object); isPod && change.Type == watch.Deleted { // It is gone or has finished.
+				d.note(pod.GetUID())
+			}
+		}
+	}()
+	return d, nil
+}
+
+func (d *departures) await(machine client.ObjectKey, pods []*corev1.Pod) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+
+	remaining := sets.New[types.UID]()
+	for _, pod := range pods {
+		if !d.gone.Has(pod.UID) {
+			remaining.Insert(pod.UID)
+		}
+	}
+	d.awaited[machine] = remaining
+	d.wakeIfDone(machine)
+}
+
+func (d *departures) note(pod types.UID) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+
+	d.gone.Insert(pod)
+	for machine, remaining := range d.awaited {
+		remaining.Delete(pod)
+		d.wakeIfDone(machine)
+	}
+}
+
+func (d *departures) wakeIfDone(machine client.ObjectKey) {
+	if len(d.awaited[machine]) == 0 {
+		delete(d.awaited, machine)
+		d.wake(ctrl.Request{NamespacedName: machine})
+	}
+}
+
+// versionRecorder notes the resource version of each list of Pods.
+type versionRecorder struct {
+	client.Client
+	version string
+}
+
+func (c *versionRecorder) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	err := c.Client.List(ctx, list, options...)
+	if pods, isPods := list.(*corev1.PodList); isPods {
+		c.version = pods.ResourceVersion
+	}
+	return err
+}
