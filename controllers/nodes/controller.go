@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -150,5 +151,5 @@ func isFrozen(cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
 
 // peek returns the cached Node in a Machine's nodeRef, or nil. It never connects to a Cluster.
 func (r *Reconciler) peek(machine *clusterv1.Machine) *corev1.Node {
-	return r.Nodes.Clusters.Peek(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine.Status.NodeRef.Name)
+	return r.Nodes.Clusters.Peek(capi.ClusterKey(machine), machine.Status.NodeRef.Name)
 }

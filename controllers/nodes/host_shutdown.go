@@ -85,7 +85,9 @@ func (r *Reconciler) requeueAt(result ctrl.Result, at time.Time) ctrl.Result {
 // addShutdown declares the closing taint, the cordon, and what the reclaim agent needs.
 func (r *Reconciler) addShutdown(ctx context.Context, objects inputs.Objects, in *decide.Input) {
 	sm := objects.ScheduledMachine
-	in.ScheduleTime, in.ClosingTaint, in.Labels = r.Clock.Now(), v1alpha1.ClosingTaint, reclaim.NodeLabels(sm)
+	in.ScheduleTime = r.Clock.Now()
+	in.ClosingTaint = v1alpha1.ClosingTaint
+	in.Labels = reclaim.NodeLabels(sm)
 	switch {
 	case in.Scope != decide.FirstTaints || !sm.Spec.ShutdownWhenIdle:
 	case idleShutdownSince(objects, in.ScheduleTime).IsZero():

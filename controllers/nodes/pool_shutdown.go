@@ -69,7 +69,9 @@ func isDrainCancelled(machine *clusterv1.Machine) bool {
 // addPoolShutdown declares what the stage in the Machine's annotation asks for.
 func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sources, in *decide.Input) {
 	state := scaledown.ShutdownOf(in.Machine)
-	in.ScheduleTime, in.ClosingTaint, in.Notices = r.Clock.Now(), v1alpha1.PoolClosingTaint, state.Notices
+	in.ScheduleTime = r.Clock.Now()
+	in.ClosingTaint = v1alpha1.PoolClosingTaint
+	in.Notices = state.Notices
 	if !in.Machine.DeletionTimestamp.IsZero() {
 		in.Scope, in.CountsWork = decide.NoTaints, true
 		return
@@ -78,8 +80,9 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sourc
 	isCancelled := isDrainCancelled(in.Machine)
 	in.Cordon = r.cordonOf(ctx, in.Cluster, in.Machine, !isCancelled)
 	isPaused := func(sp *v1alpha1.ScheduledPool) bool { return pause.Forbids(pause.Lifecycle, nil, sp) }
-	if in.WantsCordon() && sources.Pool.Object != nil && (pause.Forbids(pause.Lifecycle, nil, sources.Pool) || slices.ContainsFunc(sources.Schedules, isPaused)) {
-		in.Cordon = nil // The drain is paused too.
+	pausesDrain := sources.Pool.Object != nil && (pause.Forbids(pause.Lifecycle, nil, sources.Pool) || slices.ContainsFunc(sources.Schedules, isPaused))
+	if in.WantsCordon() && pausesDrain {
+		in.Cordon = nil
 	}
 
 	in.NeedsFreshNode = isCancelled || state.Stage == scaledown.Reopening
@@ -107,7 +110,9 @@ func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result 
 	}
 
 	state := scaledown.ShutdownOf(machine)
-	state.Pods, state.Example, state.Problem = result.Pods, result.Example, result.Message
+	state.Pods = result.Pods
+	state.Example = result.Example
+	state.Problem = result.Message
 	state.Protected = result.Protected && state.Stage == scaledown.Counting
 
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}

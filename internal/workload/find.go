@@ -48,7 +48,7 @@ func (m Match) AtLeast(link capi.Link) *corev1.Node {
 // most once per second, which would leave time for Pods to reach the untainted Node.
 // Call Find within [Nodes.Do], which classifies its errors.
 func (n *Nodes) Find(machine *clusterv1.Machine) (Match, error) {
-	cluster := clusterOf(machine)
+	cluster := capi.ClusterKey(machine)
 	if machine.Status.NodeRef.IsDefined() {
 		node, err := n.Get(cluster, machine.Status.NodeRef.Name)
 		if node == nil {
@@ -101,7 +101,7 @@ func bestMatch(machine *clusterv1.Machine, candidates []corev1.Node) (best Match
 
 // FindsNoNode reports whether the Nodes of the Machine's Cluster are known, and none of them is likely the Machine's.
 func (n *Nodes) FindsNoNode(machine *clusterv1.Machine) bool {
-	if n.watchNodes(clusterOf(machine)) != nil {
+	if n.watchNodes(capi.ClusterKey(machine)) != nil {
 		return false
 	}
 	match, err := n.Find(machine)
@@ -119,9 +119,5 @@ func (n *Nodes) MayHaveNode(machine *clusterv1.Machine) bool {
 	}
 
 	_, err := n.Find(machine)
-	return err == nil || n.Clusters.AwaitsNodes(clusterOf(machine))
-}
-
-func clusterOf(machine *clusterv1.Machine) client.ObjectKey {
-	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
+	return err == nil || n.Clusters.AwaitsNodes(capi.ClusterKey(machine))
 }

@@ -38,6 +38,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 )
 
@@ -75,7 +76,7 @@ func (r *Reconciler) mayNeedCondition(ctx context.Context, machine *clusterv1.Ma
 		return true
 	}
 
-	cluster := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
+	cluster := capi.ClusterKey(machine)
 	err := r.Client.Get(ctx, cluster, &v1alpha1.AetherInstallation{}, client.UnsafeDisableDeepCopy)
 	mayHaveAether := !apierrors.IsNotFound(err)
 	if mayHaveAether || r.Gates == nil {

@@ -22,6 +22,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // IsNodeUnknown reports whether a Machine has a host, and Cluster API has neither found its Node nor reported it
@@ -89,4 +90,9 @@ func LinkOf(machine *clusterv1.Machine, node *corev1.Node) Link {
 	default:
 		return SameName
 	}
+}
+
+// ClusterKey returns the key of a Machine's Cluster.
+func ClusterKey(machine *clusterv1.Machine) client.ObjectKey {
+	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
 }

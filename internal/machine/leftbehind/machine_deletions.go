@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 )
 
 // StopTime is how long the Node of a deleted host can appear to be running. Kubernetes notices after 50 seconds by default.
@@ -52,7 +54,7 @@ func (d *MachineDeletions) Watch() predicate.Predicate {
 	record := func(o client.Object) bool {
 		machine := o.(*clusterv1.Machine)
 		if !machine.DeletionTimestamp.IsZero() {
-			d.Record(client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}, machine.Name, time.Now())
+			d.Record(capi.ClusterKey(machine), machine.Name, time.Now())
 		}
 		return true
 	}

@@ -108,10 +108,10 @@ func drainsToReach(replicas int32, machines []clusterv1.Machine) []Drain {
 // podsToDrain returns the work on the Machine's Node. It has no cache of Nodes, so it tries each name that the Node can have.
 func (r Reader) podsToDrain(ctx context.Context, machine *clusterv1.Machine) (names []string, _ error) {
 	cluster := &clusterv1.Cluster{}
-	if err := r.management.Get(ctx, clusterKey(machine), cluster); err != nil {
+	if err := r.management.Get(ctx, capi.ClusterKey(machine), cluster); err != nil {
 		return nil, err
 	}
-	workload, err := r.workloadClient(ctx, clusterKey(machine))
+	workload, err := r.workloadClient(ctx, capi.ClusterKey(machine))
 	if err != nil {
 		return nil, err
 	}

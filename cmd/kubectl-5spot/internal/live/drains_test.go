@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -55,7 +56,7 @@ func TestDrainsNamesOnlyThePodsForWhichADrainWaits(t *testing.T) {
 		)
 
 		r := NewReader(c, "team")
-		_, _ = r.snapshot.workloads.Get(clusterKey(machine), func() (*listing.Client, error) { return listing.NewClient(workload, ""), nil })
+		_, _ = r.snapshot.workloads.Get(capi.ClusterKey(machine), func() (*listing.Client, error) { return listing.NewClient(workload, ""), nil })
 		g.Expect(r.Drains(t.Context(), sm, Pending{}, time.Now())).To(ConsistOf(And(HaveField("Err", Succeed()), HaveField("Pods", want))))
 	}
 }

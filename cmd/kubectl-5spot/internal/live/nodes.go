@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
@@ -102,7 +103,7 @@ func (r Reader) readNodes(ctx context.Context, situations []situation.Situation)
 	clusters := map[client.ObjectKey][]*situation.Situation{}
 	for i := range situations {
 		if s := &situations[i]; s.NodeName() != "" {
-			clusters[clusterKey(s.Machine)] = append(clusters[clusterKey(s.Machine)], s)
+			clusters[capi.ClusterKey(s.Machine)] = append(clusters[capi.ClusterKey(s.Machine)], s)
 		}
 	}
 	parallel.Each(maps.All(clusters), maxConcurrentClusters, func(cluster client.ObjectKey, members []*situation.Situation) {

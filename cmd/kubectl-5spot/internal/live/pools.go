@@ -78,7 +78,7 @@ func (r Reader) listPoolMachines(ctx context.Context, namespace string) ([]situa
 	var situations []situation.Situation
 	for i := range machines.Items {
 		machine := &machines.Items[i]
-		cluster := byKey[clusterKey(machine)]
+		cluster := byKey[capi.ClusterKey(machine)]
 		if cluster == nil { // Clusters and Machines are listed at different times, so a Machine's Cluster may be absent.
 			continue
 		}

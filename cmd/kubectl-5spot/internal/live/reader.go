@@ -140,10 +140,6 @@ func (r Reader) Situation(ctx context.Context, key client.ObjectKey) (situation.
 	return found[0], nil
 }
 
-func clusterKey(machine *clusterv1.Machine) client.ObjectKey {
-	return client.ObjectKey{Namespace: machine.Namespace, Name: machine.Spec.ClusterName}
-}
-
 // wrapReadError adds context to an error from the management cluster. It includes a remedy if the cluster is
 // unreachable or lacks the CRDs. It returns nil if err is nil.
 func wrapReadError(subject string, err error) error {
