@@ -168,6 +168,8 @@ type State struct {
 	// Since and Until are the previous and the next time at which the schedule switches between active and
 	// inactive, in UTC. Each is zero if there is no such time.
 	Since, Until time.Time
+	// StartedBy is set if an override or a Booking without a start hides Since. The schedule has been active at least since then.
+	StartedBy time.Time
 	// Opens is the start of the upcoming window, in UTC, if the schedule is active only because of startEarly.
 	// Otherwise it is zero.
 	Opens time.Time
@@ -216,6 +218,9 @@ func (p *Plan) At(t time.Time) State {
 
 	state.Since, _ = p.Previous(t)
 	state.Until, _ = p.Next(t)
+	if state.Wants == On && state.Since.IsZero() && !state.Until.IsZero() {
+		state.StartedBy, _ = p.WithOverridesSince(t).Previous(t)
+	}
 
 	mayBeBooked := p.unreadableBookings != "" && p.overrideAt(t.Unix()) == nil
 	if mayBeBooked && state.Wants == Off {

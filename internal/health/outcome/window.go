@@ -16,7 +16,11 @@ limitations under the License.
 
 package outcome
 
-import "time"
+import (
+	"time"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+)
 
 // reportTime is how long an overdue Node must be visible, so that Prometheus scrapes it.
 const reportTime = time.Minute
@@ -25,6 +29,8 @@ const reportTime = time.Minute
 type Window struct {
 	// Start includes an early start.
 	Start, End time.Time
+	// StartedBy is the latest time at which a window with an unknown Start can have begun.
+	StartedBy time.Time
 	// Opens is the end of an early start that is in progress.
 	Opens time.Time
 	// LeadTime is the value of startEarly. Hosts need that long even if they could not start early, as for a Booking
@@ -38,7 +44,7 @@ type Window struct {
 // deadline returns the time at which a Node that has been missing since the given time is overdue.
 func (w Window) deadline(since time.Time) time.Time {
 	if w.Start.IsZero() && !w.hasLostNode { // A manual start, or a Booking that applies at once, begins when its Node is first missing.
-		w.Start = since
+		w.Start = instants.Earliest(since, w.StartedBy)
 	}
 	allowed := ProgressDeadline
 	if !w.Start.IsZero() && !w.End.IsZero() && w.End.Sub(w.Start) < ProgressDeadline+reportTime {

@@ -68,6 +68,8 @@ type Schedule struct {
 	// zero if it never has.
 	Active         bool
 	LastTransition time.Time
+	// StartedBy is [schedule.State.StartedBy].
+	StartedBy time.Time
 	// NextActivation and NextCleanup are the next times at which the schedule becomes active and inactive.
 	// They are zero if there is no such transition.
 	NextActivation, NextCleanup time.Time
@@ -88,7 +90,7 @@ func Evaluate(in inputs.Objects, now time.Time) Snapshot {
 		Clock: Clock{Now: now, RealNow: time.Now()},
 		Schedule: Schedule{
 			Want: current.Wants, Reason: current.Reason, Message: current.Message, SpecErrors: specErrors, Active: plan.Active(now),
-			LastTransition: current.Since, WindowOpens: current.Opens, Request: plan.RequestAt(now, current), Inputs: in,
+			LastTransition: current.Since, StartedBy: current.StartedBy, WindowOpens: current.Opens, Request: plan.RequestAt(now, current), Inputs: in,
 		},
 		Objects: Objects{Machine: in.Machine},
 	}
