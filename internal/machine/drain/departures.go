@@ -24,6 +24,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/watch"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -42,55 +43,63 @@ const (
 // departures is a short watch on the Pods of a Cluster. It tells each drain when its evicted Pods have stopped.
 // It only triggers attempts, so a missed event costs time, but cannot end a drain.
 type departures struct {
-	ends time.Time
-	wake func(ctrl.Request)
+	// version is the resource version after which the watch begins.
+	version string
+	wake    func(ctrl.Request)
 
-	mu   sync.Mutex
-	gone sets.Set[types.UID]
+	mu       sync.Mutex
+	hasEnded bool
+	gone     sets.Set[types.UID]
 	// awaited holds the Pods that remain for each Machine.
 	awaited map[client.ObjectKey]sets.Set[types.UID]
 }
 
-// follow arranges an attempt for the moment at which the Pods have stopped. It returns the delay before the attempt that
-// is due otherwise, or zero if the Pods cannot be watched. version is that of the list which had the Pods.
-func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod, version string) time.Duration {
+// follow arranges an attempt for the moment at which the Pods have stopped, or the watch ends. It returns false if the drain
+// must poll. version is that of the list which had the Pods.
+func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod, version string) bool {
 	if v.watcher == nil || version == "" { // A watch without a version would first send every Pod.
-		return 0
+		return false
 	}
 
 	shared, err := d.watches.Get(ctx, client.ObjectKeyFromObject(v.cluster), memo.Freshness{MaxAge: joinTime, Now: time.Now()}, func() (*departures, error) {
-		return watchDepartures(ctx, v.watcher, version, d.Nodes.Enqueue)
+		started := &departures{version: version, wake: d.Nodes.Enqueue, gone: sets.New[types.UID](), awaited: map[client.ObjectKey]sets.Set[types.UID]{}}
+		go started.run(context.WithoutCancel(ctx), v.watcher)
+		return started, nil
 	})
+	return err == nil && shared.coversChangesAfter(version) && shared.await(client.ObjectKeyFromObject(v.machine), pods)
+}
+
+func (d *departures) coversChangesAfter(version string) bool {
+	order, err := resourceversion.CompareResourceVersion(d.version, version)
+	return err == nil && order <= 0
+}
+
+func (d *departures) run(ctx context.Context, live client.WithWatch) {
+	ctx, cancel := context.WithTimeout(ctx, watchTime)
+	defer cancel()
+	defer d.end()
+
+	changes, err := live.Watch(ctx, newPodMetadataList(), &client.ListOptions{FieldSelector: unfinished, Raw: &metav1.ListOptions{ResourceVersion: d.version}})
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to watch the evicted Pods; will poll them", "error", err.Error())
-		return 0
+		return
 	}
 
-	shared.await(client.ObjectKeyFromObject(v.machine), pods)
-	return time.Until(shared.ends)
-}
-
-func watchDepartures(ctx context.Context, live client.WithWatch, version string, wake func(ctrl.Request)) (*departures, error) {
-	d := &departures{ends: time.Now().Add(watchTime), wake: wake, gone: sets.New[types.UID](), awaited: map[client.ObjectKey]sets.Set[types.UID]{}}
-	options := &client.ListOptions{FieldSelector: unfinished, Raw: &metav1.ListOptions{ResourceVersion: version, TimeoutSeconds: new(int64(watchTime.Seconds()))}}
-	changes, err := live.Watch(context.WithoutCancel(ctx), newPodMetadataList(), options)
-	if err != nil {
-		return nil, err
-	}
-
-	go func() {
-		for change := range changes.ResultChan() {
-			if pod, isPod := change.Object.(metav1.Object); isPod && change.Type == watch.Deleted { // It is gone or has finished.
-				d.note(pod.GetUID())
-			}
+	defer changes.Stop()
+	for change := range changes.ResultChan() {
+		if pod, isPod := change.Object.(metav1.Object); isPod && change.Type == watch.Deleted { // It is gone or has finished.
+			d.note(pod.GetUID())
 		}
-	}()
-	return d, nil
+	}
 }
 
-func (d *departures) await(machine client.ObjectKey, pods []*corev1.Pod) {
+// await returns false if the watch has ended.
+func (d *departures) await(machine client.ObjectKey, pods []*corev1.Pod) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
+	if d.hasEnded {
+		return false
+	}
 
 	remaining := sets.New[types.UID]()
 	for _, pod := range pods {
@@ -99,7 +108,8 @@ func (d *departures) await(machine client.ObjectKey, pods []*corev1.Pod) {
 		}
 	}
 	d.awaited[machine] = remaining
-	d.wakeIfDone(machine)
+	d.wakeFinished()
+	return true
 }
 
 func (d *departures) note(pod types.UID) {
@@ -107,16 +117,27 @@ func (d *departures) note(pod types.UID) {
 	defer d.mu.Unlock()
 
 	d.gone.Insert(pod)
-	for machine, remaining := range d.awaited {
+	for _, remaining := range d.awaited {
 		remaining.Delete(pod)
-		d.wakeIfDone(machine)
 	}
+	d.wakeFinished()
 }
 
-func (d *departures) wakeIfDone(machine client.ObjectKey) {
-	if len(d.awaited[machine]) == 0 {
-		delete(d.awaited, machine)
-		d.wake(ctrl.Request{NamespacedName: machine})
+func (d *departures) end() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+
+	d.hasEnded = true
+	d.wakeFinished()
+}
+
+// wakeFinished triggers an attempt for each Machine about which the watch has nothing more to tell.
+func (d *departures) wakeFinished() {
+	for machine, remaining := range d.awaited {
+		if len(remaining) == 0 || d.hasEnded {
+			delete(d.awaited, machine)
+			d.wake(ctrl.Request{NamespacedName: machine})
+		}
 	}
 }
 

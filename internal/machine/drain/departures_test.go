@@ -39,6 +39,8 @@ type watchedFixture struct {
 	*fixture
 	*Drainer
 	changes *watch.FakeWatcher
+	// listVersion is the resource version of each list.
+	listVersion string
 	// watchErr is the result of each watch, and versions holds the resource version that each has asked for.
 	watchErr error
 	versions []string
@@ -54,14 +56,15 @@ func identifiedPod(name string) *corev1.Pod {
 func runWatched(t *testing.T, test func(context.Context, Gomega, *watchedFixture)) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
-		f := &watchedFixture{fixture: newFixture(), changes: watch.NewFake(), queue: workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())}
+		f := &watchedFixture{fixture: newFixture(), changes: watch.NewFake(), listVersion: "42"}
+		f.queue = workqueue.NewTypedRateLimitingQueue(workqueue.DefaultTypedControllerRateLimiter[ctrl.Request]())
 		defer f.changes.Stop()
 		defer f.queue.ShutDown()
 
 		f.Drainer = f.drainer(identifiedPod("web"), identifiedPod("db"))
 		workloadtest.Connect(f.Nodes, client.ObjectKeyFromObject(f.cluster), interceptor.NewClient(f.Client.(client.WithWatch), interceptor.Funcs{
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
-				defer list.SetResourceVersion("42")
+				defer list.SetResourceVersion(f.listVersion)
 				return c.List(ctx, list, options...)
 			},
 			Watch: func(_ context.Context, _ client.WithWatch, _ client.ObjectList, options ...client.ListOption) (watch.Interface, error) {
@@ -83,11 +86,11 @@ func (f *watchedFixture) attemptsAfterStop(name string) int {
 
 func TestDrainContinuesAsSoonAsItsLastEvictedPodHasStopped(t *testing.T) {
 	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
-		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(watchTime))
+		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(PollInterval))
 		g.Expect(f.attemptsAfterStop("other")).To(BeZero())
 		g.Expect(f.attemptsAfterStop("web")).To(BeZero())
 
-		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(watchTime)) // Its list is older than the end of web.
+		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(PollInterval)) // Its list is older than the end of web.
 		g.Expect(f.versions).To(Equal([]string{"42"}), "both attempts share one watch")
 
 		g.Expect(f.attemptsAfterStop("db")).To(Equal(1))
@@ -99,7 +102,34 @@ func TestDrainContinuesAsSoonAsItsLastEvictedPodHasStopped(t *testing.T) {
 func TestDrainPollsIfItMayNotWatchPods(t *testing.T) {
 	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
 		f.watchErr = errForbidden
+		f.Drain(ctx, f.request())
+		synctest.Wait()
 		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(time.Second))
+	})
+}
+
+func TestDrainContinuesAtOnceIfItsWatchEnds(t *testing.T) {
+	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
+		f.Drain(ctx, f.request())
+		f.changes.Stop()
+		synctest.Wait()
+		g.Expect(f.queue.Len()).To(Equal(1))
+	})
+}
+
+func TestDrainPollsIfItsListIsOlderThanTheSharedWatch(t *testing.T) {
+	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
+		f.Drain(ctx, f.request())
+		f.listVersion = "9"
+		g.Expect(f.Drain(ctx, f.request()).RetryAfter).To(Equal(time.Second))
+	})
+}
+
+func TestWatchedDrainContinuesAtItsTimeout(t *testing.T) {
+	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
+		r := f.request()
+		r.Timeouts.Pods = time.Minute + 3*time.Second
+		g.Expect(f.Drain(ctx, r).RetryAfter).To(Equal(3 * time.Second))
 	})
 }
 

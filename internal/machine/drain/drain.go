@@ -100,8 +100,8 @@ type findings struct {
 	isEvicting bool
 	// nodeCreated is zero if the Node is missing or could not be read.
 	nodeCreated time.Time
-	// watchedFor is how long a watch will report the end of the evicted Pods, or zero if the drain must poll.
-	watchedFor time.Duration
+	// isFollowed is true if a watch will trigger the next attempt.
+	isFollowed bool
 }
 
 // obstacle is an error whose own text is reported. If it lasts, Cluster API may still succeed where the manager has failed.
@@ -172,7 +172,13 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 	}
 
 	if result.Outcome == workload.Done && !report.IsOver {
-		report.RetryAfter = max(memory.nextDelay(len(found.running.Names), r.Now), found.watchedFor)
+		report.RetryAfter = memory.nextDelay(len(found.running.Names), r.Now)
+		if found.isFollowed {
+			report.RetryAfter = PollInterval
+		}
+		if !report.TimesOut.IsZero() {
+			report.RetryAfter = min(report.RetryAfter, max(report.TimesOut.Sub(r.Now), time.Second))
+		}
 	}
 
 	failingSince := memory.noteAttempt(result, r.Now)
@@ -250,9 +256,7 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 
 	// Nothing announces that a budget allows the next eviction, or that the Pod of an unreachable Node may be skipped.
 	waitsOnlyForStops := found.isEvicting && len(d.roundOf(v.machine).failures) == 0 && !noderefutil.IsNodeUnreachable(v.node)
-	if waitsOnlyForStops {
-		found.watchedFor = d.follow(ctx, v, result.PodsDeletionTimestampSet, listed.version)
-	}
+	found.isFollowed = waitsOnlyForStops && d.follow(ctx, v, result.PodsDeletionTimestampSet, listed.version)
 
 	found.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
 	return nil
