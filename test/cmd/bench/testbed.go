@@ -111,7 +111,7 @@ func (b *testbed) start(ctx context.Context) (err error) {
 	if err := b.createNamespace(ctx, appsNamespace); err != nil {
 		return err
 	}
-	return b.createOtherPods(ctx)
+	return b.createOtherNode(ctx)
 }
 
 // createNamespace creates a namespace that admits any Pod, and waits for its ServiceAccount.
@@ -126,12 +126,9 @@ func (b *testbed) createNamespace(ctx context.Context, name string) error {
 	})
 }
 
-// createOtherPods binds the Pods of --other-pods to a Node that has no Machine and no room for further Pods.
-func (b *testbed) createOtherPods(ctx context.Context) error {
-	if otherPods == 0 {
-		return nil
-	}
-
+// createOtherNode creates a Node that has no Machine and no room for further Pods, and binds the Pods of --other-pods to it.
+// Without any Node, the scheduler would ignore new ones, and try each waiting Pod only every 11 seconds.
+func (b *testbed) createOtherNode(ctx context.Context) error {
 	const name = "other"
 	if err := errors.Join(b.createNamespace(ctx, name), b.workload.Create(ctx, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: name}})); err != nil {
 		return err
