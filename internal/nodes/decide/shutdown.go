@@ -18,6 +18,7 @@ package decide
 
 import (
 	"cmp"
+	"maps"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -72,6 +73,12 @@ type Patch struct {
 	FieldManager string
 }
 
+// isEmpty compares only the fields that a patch can change, because a comparison of whole Nodes is slow.
+func (p *Patch) isEmpty() bool {
+	hasSameKeys := maps.Equal(p.Before.Labels, p.After.Labels) && maps.Equal(p.Before.Annotations, p.After.Annotations)
+	return hasSameKeys && equality.Semantic.DeepEqual(&p.Before.Spec, &p.After.Spec)
+}
+
 // patchFor returns the next patch, or nil if the Node needs none. state is that of the declared taints. The cordon goes first
 // and alone, so that a policy that refuses a taint does not block a drain.
 func patchFor(in Input, s Snapshot, state State) *Patch {
@@ -85,7 +92,7 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 		in.Cordon.SetOn(p.After)
 	}
 
-	if s.Node != nil && in.Scope != NoTaints && equality.Semantic.DeepEqual(p.Before, p.After) {
+	if s.Node != nil && in.Scope != NoTaints && p.isEmpty() {
 		if state == Due && taints.IsLeftBehind(before) { // Only the request that adds the declared taints reopens it.
 			in.Closing = max(in.Closing, Keep)
 		}
@@ -95,7 +102,7 @@ func patchFor(in Input, s Snapshot, state State) *Patch {
 	}
 
 	switch {
-	case !equality.Semantic.DeepEqual(p.Before, p.After):
+	case !p.isEmpty():
 		return &p
 	case s.HasNoEarlyPods && metav1.HasAnnotation(before.ObjectMeta, v1alpha1.LateTaintsAnnotation):
 		delete(p.After.Annotations, v1alpha1.LateTaintsAnnotation)
