@@ -49,6 +49,7 @@ func installGate() agents {
 	GinkgoHelper()
 	ds := createDaemonSet("storage", tolerating(""))
 	nodeGate := expectations.Create(ctx, env.Client, environment.NodeGate(ds))
+	DeferCleanup(func() { expectations.Delete(ctx, env.Client, nodeGate) }) // The next spec needs its name.
 	Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)), "the gate applies to the Cluster")
 	Eventually(expectations.Condition(ctx, env.Client, nodeGate, v1alpha1.ReadyCondition)).Should(Equal("True/Active"))
 	return agents{daemonSet: ds, key: gate.Key(nodeGate.Spec.Taint.Key)}
