@@ -28,7 +28,7 @@ import (
 )
 
 // recordFailedWindow stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
-// pool was stale, or if the condition of an earlier failure had to be removed first. An error must not delay the schedule.
+// pool was stale, or if the condition of an earlier failure was removed. An error must not delay the schedule.
 func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
 	c := o.Failure(d, time.Now())
 	hasFailed := c != nil

@@ -180,6 +180,20 @@ func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *test
 	}
 }
 
+func TestLostVolumeKeepsTheNamesOfTheMachinesThatLostPodsBefore(t *testing.T) {
+	g := NewWithT(t)
+	f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+	annotationsAfterUpdate(t, f.Observe())
+	conditions.Set(f.MD, metav1.Condition{
+		Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason,
+		Message: "The drain of Machine first timed out. Other Machines with losses (see the pool's Events): second, third",
+	})
+
+	SetDeleting(&f.Machines[0], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+	g.Expect(storeFailure(f)).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
+	g.Expect(conditions.GetMessage(f.MD, pool.WindowFailedCondition)).To(HaveSuffix(": first, second, third"))
+}
+
 func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {
 	g := NewWithT(t)
 	f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)

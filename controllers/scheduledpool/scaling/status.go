@@ -98,6 +98,10 @@ func (r *Reconciler) recordCondition(ctx context.Context, o *decide.Observed, co
 // writeConditions sets conditions by their type, and removes those that are nil. It returns the updated pool.
 func (r *Reconciler) writeConditions(ctx context.Context, o *decide.Observed, all map[string]*metav1.Condition) (status.Object, error) {
 	updated := o.Pool.DeepCopyObject().(status.Object)
+	failure := all[pool.WindowFailedCondition]
+	if failure != nil && failure.Reason != conditions.GetReason(updated, pool.WindowFailedCondition) {
+		conditions.Delete(updated, pool.WindowFailedCondition) // An update would keep the time of the earlier failure.
+	}
 	for conditionType, c := range all {
 		status.SetOrDelete(updated, conditionType, c)
 	}

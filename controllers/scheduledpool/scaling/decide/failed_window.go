@@ -18,6 +18,7 @@ package decide
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -49,10 +50,31 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 		return c
 	}
 
+	earlier := namedLosses(conditions.Get(o.Pool, pool.WindowFailedCondition)) // A lost volume replaces the report of lost Pods.
 	c = c.DeepCopy()
-	c.Message = withOtherLosses(c.Message, o.machinesWithLosses(d, realNow))
+	c.Message = withOtherLosses(c.Message, append(earlier, o.machinesWithLosses(d, realNow)...))
 	return c
 }
+
+// otherLossesHeading precedes the list of Machines at the end of a message.
+const otherLossesHeading = " Other Machines with losses (see the pool's Events): "
+
+var machineOfLoss = regexp.MustCompile(`Machine (\S+) (?:timed out|was deleted)`)
+
+// namedLosses returns the Machines whose loss a condition reports as certain. c may be nil.
+func namedLosses(c *metav1.Condition) (names []string) {
+	if c == nil || c.Status != metav1.ConditionTrue {
+		return nil
+	}
+
+	first, list, _ := strings.Cut(c.Message, otherLossesHeading)
+	for _, match := range machineOfLoss.FindAllStringSubmatch(first, -1) {
+		names = append(names, match[1])
+	}
+	return append(names, splitNames(list)...)
+}
+
+func splitNames(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", "")) }
 
 // machinesWithLosses returns the sorted names of the Machines that are being removed with Pods or attached volumes.
 func (o *Observed) machinesWithLosses(d Step, realNow time.Time) (names []string) {
@@ -75,10 +97,10 @@ func (o *Observed) machinesWithLosses(d Step, realNow time.Time) (names []string
 // withOtherLosses adds the Machines that a message does not name yet to a list at its end. The list replaces up to half
 // of the first loss's details, so that a verdict does not cut it.
 func withOtherLosses(message string, machines []string) string {
-	const heading, listEnd = " Other Machines with losses (see the pool's Events): ", 900
+	const listEnd = 900
 
-	first, list, _ := strings.Cut(message, heading)
-	others := strings.Fields(strings.ReplaceAll(list, ",", ""))
+	first, list, _ := strings.Cut(message, otherLossesHeading)
+	others := splitNames(list)
 	known := len(others)
 	for _, name := range machines {
 		if !strings.Contains(first, "Machine "+name+" ") && !slices.Contains(others, name) {
@@ -89,7 +111,7 @@ func withOtherLosses(message string, machines []string) string {
 		return message
 	}
 
-	list = status.Shorten(heading+strings.Join(others, ", "), listEnd/2)
+	list = status.Shorten(otherLossesHeading+strings.Join(others, ", "), listEnd/2)
 	return status.Shorten(first, listEnd-len(list)) + list
 }
 
@@ -114,8 +136,8 @@ func (o *Observed) firstFailure(d Step, realNow time.Time) *metav1.Condition {
 		return stored
 	case stored == nil || isPending:
 		return found
-	case found != nil && found.Reason != stored.Reason: // An update would keep the time of the stored condition.
-		return nil
+	case found != nil && found.Reason != stored.Reason:
+		return found
 	default:
 		return stored
 	}
