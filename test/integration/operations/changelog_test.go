@@ -19,14 +19,18 @@ limitations under the License.
 package operations_test
 
 import (
+	"encoding/json"
+	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
@@ -150,19 +154,80 @@ var _ = It("The changelog's commands for v0.1.16 work at their stated moments, s
 	Expect(outputOf("kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("gaps"))
 })
 
-var _ = It("The changelog's command for the next release lists the objects that may need a step, with the CRDs of the latest release", func() {
+// objectsOfExamples returns the objects of these kinds in the directory examples.
+func objectsOfExamples(kinds ...string) (objects []map[string]any) {
+	GinkgoHelper()
+	for _, page := range must(doctest.All()) {
+		if filepath.Ext(page.Name) != ".yaml" {
+			continue
+		}
+
+		for _, document := range regexp.MustCompile(`(?m)^---$`).Split(page.Text, -1) {
+			if !slices.ContainsFunc(kinds, func(kind string) bool { return strings.Contains(document, "\nkind: "+kind+"\n") }) {
+				continue
+			}
+			var object map[string]any
+			Expect(yaml.Unmarshal([]byte(document), &object)).To(Succeed(), page.Name)
+			objects = append(objects, object)
+		}
+	}
+	Expect(objects).NotTo(BeEmpty())
+	return objects
+}
+
+var _ = It("The changelog's command lists the objects that need a step for v0.1.17, and none of the examples, with the CRDs of v0.1.16", func() {
 	start(environment.Options{})
 	sources := filepath.Join(dir, "earlier")
-	Expect(released.Unpack(ctx, released.Latest, sources)).To(Succeed())
+	Expect(released.Unpack(ctx, "v0.1.16", sources)).To(Succeed())
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
+	run("ln -s " + must(binaries.Repository()) + "/hack .")
+	list := must(doctest.Scripts("CHANGELOG.md", "v0.1.17"))[0]
 
-	withoutTimeout := func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "" }
-	create(env.Client, environment.ScheduledMachine(clusterName, "plain", withoutTimeout))
-	create(env.Client, environment.ScheduledMachine(clusterName, "limited"))
-	create(env.Client, environment.ScheduledMachine(clusterName, "tainted", withoutTimeout, environment.Taints("team=a:NoSchedule")))
-	create(env.Client, environment.ScheduledPool(clusterName, "sized"))
+	By("reading the examples")
+	_, filter, _ := strings.Cut(list, "|")
+	examples := must(json.Marshal(map[string]any{"items": objectsOfExamples("ScheduledMachine", "ScheduledPool", "AetherAddon")}))
+	Expect(os.WriteFile(filepath.Join(dir, "examples.json"), examples, 0o600)).To(Succeed())
+	Expect(outputOf("cat examples.json |" + filter)).To(BeEmpty())
 
-	output := outputOf(must(doctest.Scripts("CHANGELOG.md", "Next release"))[0])
-	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(output, environment.Namespace+"/", "")), "\n")).To(ConsistOf(
-		"ScheduledMachine limited", "ScheduledMachine tainted", "ScheduledPool sized"))
+	By("reading objects that need each step, and similar ones that need none")
+	addHost := func(name string, changes ...func(*v1alpha1.ScheduledMachine)) {
+		create(env.Client, environment.ScheduledMachine(clusterName, name, changes...))
+	}
+	timeouts := func(drain, volumes string) func(*v1alpha1.ScheduledMachine) {
+		return func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = drain, volumes
+		}
+	}
+	addHost("short", timeouts("0m20s", ""))
+	addHost("long", timeouts("1m20s", ""))
+	addHost("unlimited", timeouts("0s", ""))
+	addHost("no-wait", timeouts("1s", ""))
+	addHost("both-timeouts", timeouts("20s", "1m"))
+	shortPool := environment.ScheduledPool(clusterName, "short")
+	shortPool.Spec.NodeDrainTimeout = "20s"
+	create(env.Client, shortPool)
+
+	bootstrap := func(kind string) func(*v1alpha1.ScheduledMachine) {
+		return func(sm *v1alpha1.ScheduledMachine) {
+			sm.Spec.NodeDrainTimeout, sm.Spec.BootstrapSpec = "", nil
+			sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: kind, Name: "workers"}
+		}
+	}
+	reserved := environment.Taints("team=a:NoSchedule")
+	addHost("rke2", bootstrap("RKE2ConfigTemplate"), reserved)
+	addHost("k3s", bootstrap("KThreesConfigTemplate"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ShutdownNotice = []string{"10m"} })
+	addHost("rke2-preferred", bootstrap("RKE2ConfigTemplate"), environment.Taints("team=a:PreferNoSchedule"))
+	addHost("rke2-held", bootstrap("RKE2ConfigTemplate"), reserved, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.HoldUntilTainted = true })
+	addHost("kubeadm", bootstrap("KubeadmConfigTemplate"), reserved)
+
+	run(`echo '{apiVersion: 5spot.finos.org/v1alpha1, kind: AetherAddon, metadata: {name: pinned}, ` +
+		`spec: {clusterSelector: {}, images: {guard: "example.com/guard:v0.1.1"}}}' | kubectl create -f -`)
+
+	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(outputOf(list), environment.Namespace+"/", "")), "\n")).To(ConsistOf(
+		"ScheduledMachine short has the drain timeout 0m20s, which is shorter than the default grace period of a Pod",
+		"ScheduledPool short has the drain timeout 20s, which is shorter than the default grace period of a Pod",
+		"ScheduledMachine rke2 will register its Node with the pending taint, which is untested with RKE2ConfigTemplate",
+		"ScheduledMachine k3s will register its Node with the pending taint, which is untested with KThreesConfigTemplate",
+		"AetherAddon pinned has its own guard image example.com/guard:v0.1.1, which must be newer than v0.1.1",
+	))
 })
