@@ -114,7 +114,7 @@ var _ = Describe("A Machine", func() {
 		Expect(workload.Client.Create(ctx, pod)).To(Succeed())
 		Expect(env.Client.Delete(ctx, s.machine)).To(Succeed())
 		Eventually(expectations.Get(ctx, workload.Client, pod)).Should(And(
-			HaveField("DeletionTimestamp", Not(BeNil())), HaveField("DeletionGracePeriodSeconds", HaveValue(BeZero()))),
+			HaveField("DeletionTimestamp", Not(BeNil())), HaveField("DeletionGracePeriodSeconds", HaveValue(BeZero())), HaveField("Status.Phase", corev1.PodSucceeded)),
 			"the Pod is evicted and stopped, and only its finalizer remains")
 		Expect(expectations.Gone(ctx, env.Client, s.hostMachine)(Default)).To(BeFalse())
 		Expect(node("drained")(Default)).To(Satisfy(util.IsNodeReady), "the machine keeps running during the drain")

@@ -129,7 +129,7 @@ func (f *fleet) do(ctx context.Context, i item) {
 		return
 	}
 	if i.pod.Name != "" {
-		f.deletePod(ctx, i)
+		f.endPod(ctx, i)
 		return
 	}
 	m := f.machine(i.node)

@@ -26,14 +26,20 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/watch"
+	typedcorev1 "k8s.io/client-go/kubernetes/typed/core/v1"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/ptr"
 )
 
 const byNode = "spec.nodeName"
 
-// KeepPodLabel marks a Pod that ends slowly. The simulated kubelet removes a terminating Pod only once it lacks this label.
-const KeepPodLabel = "example.com/keeps-running"
+// These labels make the simulated kubelet wait at one step of the end of a terminating Pod, until the label is removed.
+const (
+	// KeepPodLabel marks a Pod whose containers stop slowly.
+	KeepPodLabel = "example.com/keeps-running"
+	// KeepMountsLabel marks a Pod whose volumes unmount slowly. The Pod already has its final phase.
+	KeepMountsLabel = "example.com/keeps-mounts"
+)
 
 // podInformer watches the cluster's Pods, so that the fleet can remove terminating Pods as a kubelet does. Otherwise, a drain would never finish.
 func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
@@ -76,7 +82,7 @@ func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
 		}},
 		Transform: func(o any) (any, error) {
 			if pod, ok := o.(*corev1.Pod); ok {
-				return &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}}, nil
+				return &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}, Status: corev1.PodStatus{Phase: pod.Status.Phase}}, nil
 			}
 			return o, nil
 		},
@@ -111,23 +117,39 @@ func (f *fleet) seePod(o any) {
 	})
 }
 
-func (f *fleet) deletePod(ctx context.Context, i item) {
+// endPod lets a terminating Pod go, and retries after an error.
+func (f *fleet) endPod(ctx context.Context, i item) {
 	m := f.machine(i.node)
-	if m == nil || m.removed.Load() {
+	cached, exists, _ := f.pods.GetByKey(i.pod.String()) // A store in memory returns no error.
+	if m == nil || m.removed.Load() || !exists || cached.(*corev1.Pod).UID != i.uid {
 		return
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, stepTimeout)
 	defer cancel()
 	c, err := f.conn.get(ctx)
 	if err == nil {
-		err = c.CoreV1().Pods(i.pod.Namespace).Delete(ctx, i.pod.Name, metav1.DeleteOptions{
-			GracePeriodSeconds: ptr.To[int64](0),
-			Preconditions:      &metav1.Preconditions{UID: ptr.To(i.uid)},
-		})
+		err = stopUnmountAndRemove(ctx, c.CoreV1().Pods(i.pod.Namespace), cached.(*corev1.Pod))
 		f.conn.answered(err)
 	}
 	if err != nil && !apierrors.IsNotFound(err) && !apierrors.IsConflict(err) && ctx.Err() == nil {
 		f.log.Info("Cannot let a pod go", "Pod", i.pod, "error", err.Error())
 		f.queue.AddAfter(i, lastBackoff)
 	}
+}
+
+// stopUnmountAndRemove takes the steps of a real kubelet: it reports the final phase, unmounts the volumes, and only then
+// removes the Pod.
+func stopUnmountAndRemove(ctx context.Context, pods typedcorev1.PodInterface, pod *corev1.Pod) error {
+	if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
+		stopped := fmt.Appendf(nil, `{"metadata":{"uid":%q},"status":{"phase":"Succeeded","conditions":[{"type":"Ready","status":"False"}]}}`, pod.UID)
+		if _, err := pods.Patch(ctx, pod.Name, types.StrategicMergePatchType, stopped, metav1.PatchOptions{}, "status"); err != nil {
+			return err
+		}
+	}
+
+	if metav1.HasLabel(pod.ObjectMeta, KeepMountsLabel) {
+		return nil
+	}
+	return pods.Delete(ctx, pod.Name, metav1.DeleteOptions{GracePeriodSeconds: new(int64(0)), Preconditions: metav1.NewUIDPreconditions(string(pod.UID))})
 }
