@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/watch"
+	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -40,7 +41,7 @@ const (
 	joinTime = 3 * time.Second
 )
 
-// departures is a short watch on the Pods of a Cluster. It tells each drain when its evicted Pods have stopped.
+// departures is a short watch on the Pods of a Cluster. It tells each drain when the kubelet has finished with its evicted Pods.
 // It only triggers attempts, so a missed event costs time, but cannot end a drain.
 type departures struct {
 	// version is the resource version after which the watch begins.
@@ -79,7 +80,7 @@ func (d *departures) run(ctx context.Context, live client.WithWatch) {
 	defer cancel()
 	defer d.end()
 
-	changes, err := live.Watch(ctx, newPodMetadataList(), &client.ListOptions{FieldSelector: unfinished, Raw: &metav1.ListOptions{ResourceVersion: d.version}})
+	changes, err := live.Watch(ctx, newPodMetadataList(), &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: d.version}})
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to watch the evicted Pods; will poll them", "error", err.Error())
 		return
@@ -87,10 +88,16 @@ func (d *departures) run(ctx context.Context, live client.WithWatch) {
 
 	defer changes.Stop()
 	for change := range changes.ResultChan() {
-		if pod, isPod := change.Object.(metav1.Object); isPod && change.Type == watch.Deleted { // It is gone or has finished.
+		pod, isPod := change.Object.(metav1.Object)
+		if isPod && (change.Type == watch.Deleted || awaitsOnlyFinalizers(pod)) {
 			d.note(pod.GetUID())
 		}
 	}
+}
+
+// awaitsOnlyFinalizers reports whether the kubelet has sent its last request for a Pod.
+func awaitsOnlyFinalizers(pod metav1.Object) bool {
+	return ptr.Equal(pod.GetDeletionGracePeriodSeconds(), new(int64(0)))
 }
 
 // await returns false if the watch has ended.

@@ -99,6 +99,22 @@ func TestDrainContinuesAsSoonAsItsLastEvictedPodHasStopped(t *testing.T) {
 	})
 }
 
+func TestDrainContinuesAfterTheUnmountOfAPodWithAFinalizer(t *testing.T) {
+	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
+		f.Drain(ctx, f.request())
+		f.changes.Delete(identifiedPod("web"))
+		attemptsAfter := func(db *corev1.Pod) int {
+			db.UID = "db"
+			f.changes.Modify(db)
+			synctest.Wait()
+			return f.queue.Len()
+		}
+
+		g.Expect(attemptsAfter(stopped(30))).To(BeZero())
+		g.Expect(attemptsAfter(stopped(0))).To(Equal(1))
+	})
+}
+
 func TestDrainPollsIfItMayNotWatchPods(t *testing.T) {
 	runWatched(t, func(ctx context.Context, g Gomega, f *watchedFixture) {
 		f.watchErr = errForbidden

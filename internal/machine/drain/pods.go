@@ -28,6 +28,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1helpers "k8s.io/component-helpers/scheduling/corev1"
+	"k8s.io/utils/ptr"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -70,6 +71,13 @@ func hasReturned(pod *corev1.Pod, drainStart time.Time) bool {
 	return corev1helpers.TolerationsTolerateTaint(logr.Discard(), pod.Spec.Tolerations, cordon, false)
 }
 
+// isFinished reports whether a Pod needs nothing more from its host. The kubelet reports the final phase of a deleted Pod
+// before it unmounts the volumes. Afterwards, it sets the grace period to zero, which removes a Pod without a finalizer.
+func isFinished(pod *corev1.Pod) bool {
+	hasStopped := pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed
+	return hasStopped && ptr.Deref(pod.DeletionGracePeriodSeconds, 0) == 0
+}
+
 // listPods classifies the unfinished Pods of the Node.
 func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrain.PodDeleteList, error) {
 	return v.listPodsExcept(ctx, helper, func(corev1.Pod) bool { return false })
@@ -79,7 +87,7 @@ func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrai
 // finished Pod with the behavior WaitCompleted.
 func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
 	helper.RemoteClient = &podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool {
-		return pod.Status.Phase == corev1.PodSucceeded || pod.Status.Phase == corev1.PodFailed || isIgnored(pod)
+		return isFinished(&pod) || isIgnored(pod)
 	}}
 	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
 	if err == nil || ctx.Err() != nil {

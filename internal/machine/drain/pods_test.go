@@ -49,6 +49,19 @@ func job(phase corev1.PodPhase) *corev1.Pod {
 	return p
 }
 
+// stopped is an evicted Pod whose containers have exited. The kubelet sets its grace period to zero after the unmount.
+func stopped(gracePeriod int64) *corev1.Pod {
+	p := terminating(pod("writer"))
+	p.Status.Phase, p.DeletionGracePeriodSeconds = corev1.PodSucceeded, &gracePeriod
+	return p
+}
+
+func ruleThatDrainsLast(app string) *clusterv1.MachineDrainRule {
+	rule := ruleThatSkips(app)
+	rule.Spec.Drain = clusterv1.MachineDrainRuleDrainConfig{Behavior: clusterv1.MachineDrainRuleDrainBehaviorDrain, Order: new(int32(100))}
+	return rule
+}
+
 func TestDrainEndsWhenNoWorkIsLeftToProtect(t *testing.T) {
 	isOld := func(p *corev1.Pod) { p.CreationTimestamp.Time = time.Now().Add(-time.Hour) }
 	isOfAJob := func(p *corev1.Pod) { p.OwnerReferences[0].Kind = "Job" }
@@ -69,6 +82,8 @@ func TestDrainEndsWhenNoWorkIsLeftToProtect(t *testing.T) {
 		"a new Pod came just before the cordon":   {pods: []client.Object{returned(toleratesNothing)}, evicts: []string{"operator"}},
 		"an awaited Pod has succeeded":            {pods: []client.Object{job(corev1.PodSucceeded)}, isOver: true},
 		"an awaited Pod has failed":               {pods: []client.Object{job(corev1.PodFailed)}, isOver: true},
+		"an evicted Pod is being unmounted":       {pods: []client.Object{stopped(30), pod("osd"), ruleThatDrainsLast("osd")}},
+		"only a finalizer keeps an evicted Pod":   {pods: []client.Object{stopped(0)}, isOver: true},
 		"an awaited Pod is running":               {pods: []client.Object{job(corev1.PodRunning)}},
 	} {
 		t.Run(name, func(t *testing.T) {
