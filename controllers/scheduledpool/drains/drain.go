@@ -110,7 +110,7 @@ func attemptOf(report drain.Report) scaledown.Attempt {
 	case !report.IsOver:
 		return scaledown.Attempt{IsRefused: report.IsRefused, Message: status.Shorten(report.Obstacle, maxAttemptBytes)}
 	case lost == nil:
-		return scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI}
+		return scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI, Message: status.Shorten(report.Handover, maxAttemptBytes)}
 	default:
 		return scaledown.Attempt{IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes)}
 	}

@@ -199,6 +199,9 @@ func (r *Reconciler) emitScalingEvents(o *decide.Observed, d decide.Step) {
 	for _, loss := range o.LossesOfScaleDown(d) {
 		r.Recorder.Event(o.Pool.Object, corev1.EventTypeWarning, loss.Reason, loss.Message)
 	}
+	for _, handover := range o.HandoversOfScaleDown(d) {
+		r.Recorder.Event(o.Pool.Object, corev1.EventTypeNormal, v1alpha1.DrainLeftToClusterAPIEvent, handover)
+	}
 	if d.Unscheduled {
 		r.warnIfLeftEmptyOrRaised(o, d)
 	}

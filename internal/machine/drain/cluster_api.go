@@ -22,6 +22,7 @@ import (
 	"slices"
 	"time"
 
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -31,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 const (
@@ -134,13 +136,29 @@ func hasPreDrainHook(machine *clusterv1.Machine) bool {
 	return annotations.HasWithPrefix(clusterv1.PreDrainDeleteHookAnnotationPrefix, machine.Annotations) && !capi.HasNoNode(machine)
 }
 
-// isCutOff reports whether only the manager has failed to reach a Cluster since the given time. With hasTimedOut, it
-// needs no further proof, because the alternative is a deletion without any drain.
-func isCutOff(cluster *clusterv1.Cluster, failingSince, now time.Time, hasTimedOut bool) bool {
-	if failingSince.IsZero() || !conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition) {
+// isShutOut reports whether an attempt has failed because the manager has no connection, or is forbidden. A slow or
+// overloaded API server does not count, because a drain that Cluster API has taken over cannot be cancelled.
+func (d *Drainer) isShutOut(cluster *clusterv1.Cluster, result workload.Result) bool {
+	hasNoConnection := d.Nodes.Clusters.Health(client.ObjectKeyFromObject(cluster)).IsDown
+	return result.Failed() && (hasNoConnection || apierrors.IsForbidden(result.Err))
+}
+
+// isCutOff reports whether Cluster API has reached a Cluster for long enough while the manager was shut out. With
+// endsWithoutDrain, it needs no such proof: the Machine is deleted anyway, so Cluster API's attempt can only save Pods.
+func isCutOff(cluster *clusterv1.Cluster, shutOutSince, now time.Time, endsWithoutDrain bool) bool {
+	switch {
+	case !conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition):
+		return false
+	case endsWithoutDrain:
+		return true
+	case shutOutSince.IsZero():
 		return false
 	}
 
 	reachableSince := conditions.GetLastTransitionTime(cluster, clusterv1.ClusterRemoteConnectionProbeCondition).Time
-	return hasTimedOut || min(now.Sub(failingSince), now.Sub(reachableSince)) >= outageLag
+	return min(now.Sub(shutOutSince), now.Sub(reachableSince)) >= outageLag
+}
+
+func describeHandover(machine *clusterv1.Machine, cause string) string {
+	return "The manager cannot drain the Node of Machine " + machine.Name + ", so Cluster API drains it. That drain continues even if a window opens. " + cause
 }

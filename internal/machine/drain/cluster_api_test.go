@@ -17,12 +17,14 @@ limitations under the License.
 package drain
 
 import (
+	"context"
 	"errors"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -32,6 +34,9 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 func controlPlaneMachine() *clusterv1.Machine {
@@ -123,6 +128,46 @@ func TestDrainIsLeftToClusterAPIIfOnlyTheManagerCannotReachTheCluster(t *testing
 			g.Expect(d.Drain(t.Context(), r).IsOver).To(BeFalse())
 			r.Now = r.Now.Add(row.second)
 			g.Expect(d.Drain(t.Context(), r)).To(And(HaveField("IsOver", row.want), HaveField("IsLeftToClusterAPI", row.want)))
+		})
+	}
+}
+
+// downConnections is a connection that has been given up.
+type downConnections struct{ workloadtest.Connections }
+
+func (downConnections) Health(client.ObjectKey) connections.Health {
+	return connections.Health{WasTried: true, IsDown: true}
+}
+
+func TestDrainIsLeftToClusterAPIOnlyWithoutAConnectionOrAPermission(t *testing.T) {
+	listFails := func(err error) func(*fixture, *Drainer) {
+		return func(f *fixture, _ *Drainer) { f.listErr = rejecting[*corev1.PodList](err) }
+	}
+	for name, row := range map[string]struct {
+		fail func(*fixture, *Drainer)
+		// cause is part of the Event. It is empty if the manager keeps the drain.
+		cause string
+	}{
+		"there is no connection":     {func(_ *fixture, d *Drainer) { d.Nodes.Clusters.Connections = downConnections{} }, "Workload cluster prod is unreachable"},
+		"Pods may not be listed":     {listFails(errForbidden), "no permission"},
+		"DaemonSets may not be read": {func(f *fixture, _ *Drainer) { f.daemonSetErr = errForbidden }, "no permission"},
+		"a list times out":           {listFails(context.DeadlineExceeded), ""},
+		"the server is overloaded":   {listFails(apierrors.NewTooManyRequests("busy", 1)), ""},
+		"the server fails":           {listFails(apierrors.NewInternalError(errors.New("etcd timed out"))), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture()
+			f.machine.Status.NodeRef.Name = f.node.Name
+			r := f.request()
+			conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
+			d := f.drainer(controlPlaneMachine(), daemonPod())
+			row.fail(f, d)
+
+			g.Expect(d.Drain(t.Context(), r).IsOver).To(BeFalse())
+			r.Now = r.Now.Add(time.Hour)
+			report := d.Drain(t.Context(), r)
+			g.Expect(report).To(And(HaveField("IsOver", row.cause != ""), HaveField("IsLeftToClusterAPI", row.cause != "")))
+			g.Expect(report.Handover).To(ContainSubstring(row.cause))
 		})
 	}
 }

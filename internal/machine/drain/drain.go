@@ -72,6 +72,8 @@ type Drainer struct {
 type Report struct {
 	// IsOver is true if the Machine may be deleted now: nothing remains, the timeouts have expired, or IsLeftToClusterAPI is true.
 	IsOver, IsLeftToClusterAPI bool
+	// Handover is the message of an Event. It is set if the drain is left to Cluster API because the manager has failed.
+	Handover string
 	// Progress must be stored on the Machine.
 	Progress shutdown.Drain
 	// TimesOut is the end of the timeout that is running, or zero.
@@ -104,7 +106,7 @@ type findings struct {
 	isFollowed bool
 }
 
-// obstacle is an error whose own text is reported. If it lasts, Cluster API may still succeed where the manager has failed.
+// obstacle is an error whose own text is reported.
 type obstacle struct{ error }
 
 // visit holds the objects of one attempt.
@@ -143,7 +145,6 @@ type Request struct {
 	// Now is the real time.
 	Now time.Time
 	// Confirm reports before the first eviction whether the drain is still due. It is nil if that was confirmed before its start.
-	// The timeout of an attempt does not apply, because a slow management cluster would then prevent every eviction.
 	Confirm func() (bool, error)
 }
 
@@ -181,9 +182,11 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 		}
 	}
 
-	failingSince := memory.noteAttempt(result, r.Now)
-	removal.IsCutOff = isCutOff(r.Cluster, failingSince, r.Now, report.IsOver)
+	shutOutSince := memory.noteAccess(d.isShutOut(r.Cluster, result), r.Now)
+	endsWithoutDrain := report.IsOver && result.Failed()
+	removal.IsCutOff = isCutOff(r.Cluster, shutOutSince, r.Now, endsWithoutDrain)
 	if removal.IsCutOff && d.WhoDrains(ctx, removal) == ByClusterAPI {
+		leftToClusterAPI.Handover = describeHandover(r.Machine, report.Obstacle)
 		return leftToClusterAPI
 	}
 	return report
@@ -192,22 +195,17 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 // examine sends the requests of one attempt to the workload cluster.
 func (d *Drainer) examine(ctx context.Context, r Request) (findings, workload.Result) {
 	found := findings{podsAreGone: r.Skips.Pods, volumesAreDetached: r.Skips.Volumes}
-	result := d.attempt(ctx, d.Nodes.Do, r.Cluster, r.Machine, func(attemptCtx context.Context, v visit) error {
+	result := d.attempt(ctx, d.Nodes.DoUnhurried, r.Cluster, r.Machine, func(ctx context.Context, v visit) error {
 		found.nodeCreated = v.node.CreationTimestamp.Time
 		if !r.Skips.Pods {
-			if err := d.evictPods(attemptCtx, r, v, &found); err != nil {
+			if err := d.evictPods(ctx, r, v, &found); err != nil {
 				return err
 			}
 		}
 		if r.Skips.Volumes {
 			return nil
 		}
-
-		// The volumes have their own timeout, because a webhook can make one eviction use up that of the attempt. Their
-		// first request would then fail at once, and mark the whole cluster as unreachable.
-		volumesCtx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
-		defer cancel()
-		return v.checkVolumes(volumesCtx, &found)
+		return v.checkVolumes(ctx, &found)
 	})
 
 	found.Report = found.after(result)
@@ -241,7 +239,7 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 		}
 	}
 
-	found.running = v.running(ctx, pods) // The evictions come last, because they can use up the time of the attempt.
+	found.running = v.running(ctx, pods)
 	result := d.requestEvictions(ctx, v, pods)
 	if onlyReturned { // Their replacements would return too, so the drain ends as soon as their evictions are accepted.
 		result.PodsDeletionTimestampSet = nil
@@ -268,7 +266,7 @@ func isInGracePeriod(pod *corev1.Pod) bool {
 	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
 }
 
-// runner is [workload.Nodes.Do] or [workload.Nodes.DoAtOnce].
+// runner is [workload.Nodes.DoUnhurried] or [workload.Nodes.DoAtOnce].
 type runner func(context.Context, ctrl.Request, *clusterv1.Cluster, func(context.Context) error) workload.Result
 
 // attempt calls step with the Machine's Node, if there is one.

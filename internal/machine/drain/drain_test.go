@@ -53,6 +53,10 @@ type fixture struct {
 	node    *corev1.Node
 	// listErr, if set, returns the error for a List call, or nil to allow the call.
 	listErr func(client.ObjectList) error
+	// listDelay is the time that each list of Pods takes.
+	listDelay time.Duration
+	// daemonSetErr is the result of each read of a DaemonSet.
+	daemonSetErr error
 	// evictionErr is the result of each eviction.
 	evictionErr error
 	// uncomputedPod is the name of a Pod whose disruption budget Kubernetes cannot compute.
@@ -86,7 +90,16 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 		WithObjects(f.node, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}, &appsv1.DaemonSet{ObjectMeta: inJobs("agent")}).WithObjects(objects...).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).
 		WithInterceptorFuncs(interceptor.Funcs{
+			Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+				if _, isDaemonSet := o.(*appsv1.DaemonSet); isDaemonSet && f.daemonSetErr != nil {
+					return f.daemonSetErr
+				}
+				return c.Get(ctx, key, o, options...)
+			},
 			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if _, isPods := list.(*corev1.PodList); isPods {
+					<-time.After(f.listDelay)
+				}
 				if err := cmp.Or(ctx.Err(), f.listErr(list)); err != nil {
 					return err
 				}

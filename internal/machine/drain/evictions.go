@@ -32,11 +32,16 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// roundMemory is how long a round is kept after the last attempt of its drain.
-const roundMemory = 10 * time.Minute
+const (
+	// roundMemory is how long a round is kept after the last attempt of its drain.
+	roundMemory = 10 * time.Minute
+	// evictionTime is how long an attempt starts further evictions, so that slow answers do not keep its worker.
+	evictionTime = 5 * time.Second
+)
 
 var errNotRequested = errors.New("it waits for its turn, because other evictions are slow")
 
@@ -54,8 +59,8 @@ type round struct {
 	failures []error
 	// isUnfinished is true if the last attempt had no time for some Pod.
 	isUnfinished bool
-	// failingSince is the time since which each attempt has failed to reach the Node, or zero.
-	failingSince time.Time
+	// shutOutSince is the time since which each attempt has had no connection or was forbidden, or zero.
+	shutOutSince time.Time
 	isConfirmed  bool
 	// uncordonedSince is the time since which the cached Node has lacked the cordon, or zero.
 	uncordonedSince time.Time
@@ -100,14 +105,14 @@ func (r *round) confirm(request Request) (err error) {
 	return nil
 }
 
-// noteAttempt updates failingSince, and returns it.
-func (r *round) noteAttempt(result workload.Result, now time.Time) time.Time {
-	if result.Failed() {
-		r.failingSince = cmp.Or(r.failingSince, now)
+// noteAccess updates shutOutSince, and returns it.
+func (r *round) noteAccess(isShutOut bool, now time.Time) time.Time {
+	if isShutOut {
+		r.shutOutSince = cmp.Or(r.shutOutSince, now)
 	} else {
-		r.failingSince = time.Time{}
+		r.shutOutSince = time.Time{}
 	}
-	return r.failingSince
+	return r.shutOutSince
 }
 
 // nextDelay returns the delay before the next attempt. It starts at a second whenever a Pod has left, because most Pods
@@ -119,10 +124,12 @@ func (r *round) nextDelay(pods int, now time.Time) time.Duration {
 	return min(time.Second+now.Sub(r.progressedAt)/3, PollInterval)
 }
 
-// requestEvictions evicts the Pods that are next in the drain order, until the time of the attempt is over.
+// requestEvictions evicts the Pods that are next in the drain order, until evictionTime is over.
 func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
 	r := d.roundOf(v.machine)
 	r.beginAttempt()
+	ctx, cancel := context.WithTimeout(ctx, evictionTime)
+	defer cancel()
 
 	helper := *v.helper
 	helper.RemoteClient = evictingClient{Client: v.remote, evict: func(pod, request client.Object) error {
@@ -132,7 +139,7 @@ func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain
 		}
 		return err
 	}}
-	return helper.EvictPods(context.WithoutCancel(ctx), pods) // The round also answers after the time is over.
+	return helper.EvictPods(context.WithoutCancel(ctx), pods) // The round also answers after evictionTime.
 }
 
 // beginAttempt continues an unfinished round, or starts the next one.
@@ -159,7 +166,7 @@ func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request 
 	}
 
 	// The request has its own timeout, so that the last one of an attempt is not cut off.
-	requestCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), workload.RequestTimeout)
+	requestCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), connections.RequestTimeout)
 	defer cancel()
 	r.answers[key] = sender.Send(requestCtx, pod, request)
 	return r.answers[key]

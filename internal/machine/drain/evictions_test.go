@@ -68,6 +68,17 @@ func TestDrainContinuesSlowEvictionsWhereTheLastAttemptEnded(t *testing.T) {
 	})
 }
 
+func TestDrainGivesEachRequestTenSeconds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, f := NewWithT(t), newFixture()
+		f.listDelay, f.evictionDelay = 9*time.Second, 9*time.Second
+
+		report := f.drainer(pod("web"), attachedTo("pc-1")).Drain(t.Context(), f.request())
+		g.Expect(f.evicted).To(HaveKey("web"))
+		g.Expect(report.Obstacle).To(And(ContainSubstring("jobs/web: deletionTimestamp set"), HaveSuffix("Still attached: data")))
+	})
+}
+
 func TestDrainIgnoresTheRefusalsOfAnEarlierDrain(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		f := newFixture()

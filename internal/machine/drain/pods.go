@@ -18,14 +18,11 @@ package drain
 
 import (
 	"context"
-	"errors"
-	"net/url"
 	"slices"
 	"time"
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	corev1helpers "k8s.io/component-helpers/scheduling/corev1"
 	"k8s.io/utils/ptr"
@@ -86,21 +83,17 @@ func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrai
 // listPodsExcept also omits the Pods that isIgnored matches. Before 1.15, Cluster API's package would wait forever for a
 // finished Pod with the behavior WaitCompleted.
 func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
-	helper.RemoteClient = &podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool {
-		return isFinished(&pod) || isIgnored(pod)
-	}}
+	filter := &podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool { return isFinished(&pod) || isIgnored(pod) }}
+	helper.RemoteClient = filter
 	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
-	if err == nil || ctx.Err() != nil {
-		return pods, err
+	switch {
+	case err == nil:
+		return pods, nil
+	case filter.failure != nil:
+		return nil, filter.failure
+	default:
+		return nil, obstacle{err} // For example, a MachineDrainRule is invalid.
 	}
-
-	var transport *url.Error
-	var rejection apierrors.APIStatus
-	isFailedRequest := errors.As(err, &transport) || errors.As(err, &rejection)
-	if isFailedRequest {
-		return pods, err
-	}
-	return nil, obstacle{err} // For example, a MachineDrainRule is invalid.
 }
 
 // podFilter hides Pods from Cluster API's package. It also completes a shared list of Namespaces, because that package
@@ -109,10 +102,23 @@ type podFilter struct {
 	client.Client
 	omits      func(corev1.Pod) bool
 	namespaces []string
+	// failure is the error of the first failed request. For some requests, Cluster API's package keeps only the text.
+	failure error
+}
+
+func (c *podFilter) Get(ctx context.Context, key client.ObjectKey, o client.Object, options ...client.GetOption) error {
+	if c.failure != nil { // The package would let the request for each further Pod time out too.
+		return c.failure
+	}
+
+	err := c.Client.Get(ctx, key, o, options...)
+	c.failure = client.IgnoreNotFound(err)
+	return err
 }
 
 func (c *podFilter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
 	if err := c.Client.List(ctx, list, options...); err != nil {
+		c.failure = err
 		return err
 	}
 

@@ -35,7 +35,8 @@ type Attempt struct {
 	IsRefused bool `json:"refused,omitempty"`
 	// LossReason is the reason of the failed window if Pods or volumes remain after the timeouts.
 	LossReason string `json:"lossReason,omitempty"`
-	// Message describes that loss, or else the Pods and volumes for which the drain waits.
+	// Message describes that loss, the failure that has left the drain to Cluster API, or else the Pods and volumes for
+	// which the drain waits.
 	Message string `json:"message,omitempty"`
 }
 

@@ -270,9 +270,24 @@ func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
 	return losses
 }
 
+// HandoversOfScaleDown explains each drain that a step leaves to Cluster API because the manager has failed.
+func (o *Observed) HandoversOfScaleDown(d Step) (messages []string) {
+	for _, m := range o.removedBy(d) {
+		if m.Attempt.IsLeftToClusterAPI && m.Attempt.Message != "" {
+			messages = append(messages, m.Attempt.Message)
+		}
+	}
+	return messages
+}
+
 func (o *Observed) membersWithLosses(d Step) []Member {
+	return slices.DeleteFunc(o.removedBy(d), func(m Member) bool { return m.Attempt.LossReason == "" })
+}
+
+// removedBy returns the Machines that a step removes by lowering the replicas.
+func (o *Observed) removedBy(d Step) []Member {
 	if d.Replicas >= o.Current.Replicas {
 		return nil
 	}
-	return slices.DeleteFunc(o.Members(), func(m Member) bool { return m.Stage != scaledown.Removing || m.Attempt.LossReason == "" })
+	return slices.DeleteFunc(o.Members(), func(m Member) bool { return m.Stage != scaledown.Removing })
 }
