@@ -193,6 +193,9 @@ func (w *world) checkWrite(verb, kind string) {
 	if verb == "evict" && !w.isCacheBehind() {
 		w.checkEvictionIsDue()
 	}
+	if verb == "delete" && kind == "Pod" {
+		w.checkEvictionIsDue()
+	}
 	if verb == "create" && kind == "Machine" && !w.isCacheBehind() {
 		w.require(w.wish() == shouldRun, "It converges", "the manager starts a host that should %s", w.wish())
 		w.require(!w.isPaused(), "It converges", "the manager starts a host during a pause")
@@ -225,6 +228,9 @@ func (w *world) checkNoAccidentalRemoval(kind string) {
 	case "Machine":
 		w.require(wanted == shouldStop || wanted == shouldStopNow || w.isOutdatedWithoutHost(), guarantee, "the Machine should %s", wanted)
 		w.require(!w.isPaused(), guarantee, "the ScheduledMachine is paused")
+	case "Pod":
+		w.require(wanted == shouldStop || wanted == shouldStopNow, guarantee, "a Pod is deleted, but the Machine should %s", wanted)
+		w.require(w.hasDrainTimedOut(), guarantee, "a Pod is deleted before the drain has timed out")
 	case "ScheduleOverride":
 		w.require(w.overrideAt(time.Now()) == "", guarantee, "the manager deleted an override that has not expired")
 	case "HostMachine":

@@ -101,8 +101,9 @@ type observation struct {
 	wish       wish
 	generation int64
 	since      time.Time
-	// neededTime is the last time at which needsMoreTime was true.
+	// neededTime is the last time at which a volume was attached, or the Pods were unknown.
 	neededTime time.Time
+	hasHadPod  bool
 }
 
 func (w *world) trackDrain(wanted wish) {
@@ -113,9 +114,10 @@ func (w *world) trackDrain(wanted wish) {
 	case w.drainable.wish != wanted, w.drainable.generation != w.sm().Generation:
 		w.drainable = observation{wish: wanted, generation: w.sm().Generation, since: time.Now()}
 	}
-	if w.needsMoreTime() || w.hasVolume() {
+	if w.arePodsUnknown() || w.hasVolume() {
 		w.drainable.neededTime = time.Now()
 	}
+	w.drainable.hasHadPod = w.drainable.hasHadPod || get[corev1.Pod](w.workload) != nil
 	switch {
 	case !w.canAct():
 	case wanted == shouldRun && !w.requestsReclaim():
@@ -146,6 +148,8 @@ const (
 	podGracePeriod = time.Minute
 	// drainTime includes the interval after which the manager notices that the Pod has stopped.
 	drainTime = podGracePeriod + 10*time.Second
+	// timeToStop is how long a host waits for its Pods after the timeout of the drain.
+	timeToStop = time.Minute
 	// noLimit outlasts every sequence.
 	noLimit = 100_000 * time.Hour
 )
@@ -168,12 +172,16 @@ func drainTimeoutOf(m *clusterv1.Machine) time.Duration {
 	return cmp.Or(time.Duration(*m.Spec.Deletion.NodeDrainTimeoutSeconds)*time.Second, noLimit)
 }
 
-// needsMoreTime reports whether the drain must continue past nodeDrainTimeout, because a Pod is still terminating,
-// the Pods cannot be listed, or a hook waits for Cluster API to find the Node.
-func (w *world) needsMoreTime() bool {
-	pod := get[corev1.Pod](w.workload)
+// hasDrainTimedOut reports whether the Machine has been unwanted for at least the timeout of its drain.
+func (w *world) hasDrainTimedOut() bool {
+	return !w.leavingSeen.IsZero() && time.Since(w.leavingSeen) >= w.drainTimeout()
+}
+
+// arePodsUnknown reports whether the Pods cannot be listed, or a hook waits for Cluster API to find the Node. The drain must
+// then continue as if a volume were attached.
+func (w *world) arePodsUnknown() bool {
 	awaitsLookup := w.hasHookToRun() && w.mayHaveUnknownNode()
-	return awaitsLookup || w.node() != nil && w.refusesPodList || pod != nil && pod.DeletionTimestamp != nil
+	return awaitsLookup || w.node() != nil && w.refusesPodList
 }
 
 // isDrainOverdue reports whether the manager should have ended the drain and deleted the Machine by now. It allows 10
@@ -181,8 +189,11 @@ func (w *world) needsMoreTime() bool {
 func (w *world) isDrainOverdue() bool {
 	const attempt = 10 * time.Second
 	limit := w.gracePeriod() + w.drainTimeout() + attempt
-	if !w.drainable.neededTime.IsZero() && !exceeds(w.drainable.neededTime, attempt) {
+	if !w.drainable.neededTime.IsZero() && !exceeds(w.drainable.neededTime, attempt+timeToStop) {
 		limit += w.volumeTimeout()
+	}
+	if w.drainable.hasHadPod {
+		limit += timeToStop
 	}
 	hasNewNode := w.node() != nil && !exceeds(w.node().CreationTimestamp.Time, limit)
 	return w.isReclaimed() || exceeds(w.drainable.since, limit) && !hasNewNode
@@ -203,18 +214,19 @@ func (w *world) checkNodeWasDrained() {
 	}
 	const guarantee = "Work is protected"
 	w.require(!w.hasVolume() || time.Since(w.leavingSeen) >= w.volumeTimeout(), guarantee, "a volume is attached, and did not get its time to detach")
-	if get[corev1.Pod](w.workload) == nil {
+	pod := get[corev1.Pod](w.workload)
+	if pod == nil {
 		return
 	}
+
 	timeout := w.drainTimeout()
 	waited := min(time.Since(w.leavingSeen)-w.gracePeriod(), time.Since(w.node().CreationTimestamp.Time))
-	w.require(waited >= timeout, guarantee, "the Node runs a Pod, and its drain lasted only %s", waited)
-	if waited >= timeout+w.volumeTimeout() {
+	if w.arePodsUnknown() && waited >= timeout+w.volumeTimeout() {
 		return
 	}
+	w.require(waited >= timeout+timeToStop, guarantee, "the Node runs a Pod, and its drain lasted only %s", waited)
 	w.require(w.node().Spec.Unschedulable, guarantee, "the Node runs a Pod, and is not cordoned")
-	w.require(!w.needsMoreTime(), guarantee, "the Pod is stopping or cannot be listed, and the drain lasted only %s", waited)
-	w.require(w.budgetBlocks, guarantee, "the Pod was not evicted, although its budget allows that")
+	w.require(pod.DeletionTimestamp != nil, guarantee, "the Pod was never asked to stop")
 }
 
 // checkClosingCostsNoWindow checks that a wanted Machine neither waits for the drain of the last closing nor keeps its
@@ -233,7 +245,7 @@ func (w *world) checkClosingCostsNoWindow() {
 	w.require(w.machine().Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != afterOwnDrain, guarantee, "the next drain would be skipped")
 }
 
-const afterOwnDrain = "5spot-drained"
+const afterOwnDrain, drainStart = "5spot-drained", "5spot.finos.org/shutdown-since.drain-start"
 
 func (w *world) checkCordonEnds() {
 	if w.wish() == shouldStay && w.canAct() && w.node() != nil && w.isNodeManaged() {
@@ -255,6 +267,19 @@ func runDrainExample(t *testing.T, steps func(Gomega, *world)) {
 }
 
 func (w *world) closeWindow() { w.run(10 * time.Minute) }
+
+// expectTimeoutIn checks that the protected Pod is deleted at the timeout, and its Machine when the Pod has stopped.
+func (w *world) expectTimeoutIn(g Gomega, remaining time.Duration) {
+	w.run(remaining - time.Second)
+	g.Expect(get[corev1.Pod](w.workload).DeletionTimestamp).To(BeNil())
+	w.run(3 * time.Second)
+	g.Expect(get[corev1.Pod](w.workload).DeletionTimestamp).NotTo(BeNil())
+
+	w.run(podGracePeriod - 3*time.Second)
+	g.Expect(w.machine()).NotTo(BeNil())
+	w.run(3 * time.Second)
+	g.Expect(w.machine()).To(BeNil())
+}
 
 func (w *world) setKillSwitch() {
 	edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.KillSwitch = true })
@@ -313,11 +338,31 @@ func TestDrainTimeoutOutlastsARestart(t *testing.T) {
 		w.closeWindow()
 		w.run(5 * time.Minute)
 		w.startManager()
-		w.run(5*time.Minute - time.Second)
-		g.Expect(w.machine()).NotTo(BeNil())
-		w.run(2 * time.Second)
-		g.Expect(w.machine()).To(BeNil())
+		w.expectTimeoutIn(g, 5*time.Minute)
 	})
+}
+
+func TestLossOfADeletedPodOutlastsARestartAndAPause(t *testing.T) {
+	for name, interrupt := range map[string]func(*world){
+		"a restart": (*world).startManager,
+		"a pause": func(w *world) {
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = new(true) })
+			w.run(2 * time.Minute)
+			edit(w.management, func(c *clusterv1.Cluster) { c.Spec.Paused = nil })
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			runDrainExample(t, func(g Gomega, w *world) {
+				w.closeWindow()
+				w.run(10*time.Minute + 30*time.Second)
+				g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(ContainSubstring("times out 2000-01-01T01:11:01Z"))
+
+				interrupt(w)
+				g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(hasLostPods + `Still running \(1\): jobs/build`))
+				g.Expect(w.machine()).To(BeNil())
+			})
+		})
+	}
 }
 
 func TestDrainStartsAgainAfterAnInterruption(t *testing.T) {
@@ -343,10 +388,7 @@ func TestDrainStartsAgainAfterAnInterruption(t *testing.T) {
 				w.closeWindow()
 				w.run(5 * time.Minute)
 				interrupt(w)
-				w.run(10*time.Minute - time.Second)
-				g.Expect(w.machine()).NotTo(BeNil())
-				w.run(2 * time.Second)
-				g.Expect(w.machine()).To(BeNil())
+				w.expectTimeoutIn(g, 10*time.Minute)
 			})
 		})
 	}
@@ -455,7 +497,8 @@ func TestPodIsEvictedAndGetsItsGracePeriodAfterTheDrainTimeout(t *testing.T) {
 			w.run(15 * time.Minute)
 			w.workload.admit = w.admit
 		},
-		"a budget blocked it while a volume was attached": func(w *world) {
+		"a budget blocked a job while a volume was attached": func(w *world) {
+			edit(w.workload, func(pod *corev1.Pod) { pod.Spec.RestartPolicy = corev1.RestartPolicyNever })
 			w.toggleVolume()
 			w.closeWindow()
 			w.run(15 * time.Minute)
@@ -505,11 +548,9 @@ func TestNodeThatJoinsDuringADelayedDeletionGetsAFullDrain(t *testing.T) {
 		w.run(20*time.Minute + time.Second)
 		w.hostsFail = false
 		w.rejectsDeletions = false
-		w.run(10*time.Minute - time.Second)
-		g.Expect(w.machine()).NotTo(BeNil())
+		w.run(time.Minute)
 		g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
-		w.run(2 * time.Second)
-		g.Expect(w.machine()).To(BeNil())
+		w.expectTimeoutIn(g, 9*time.Minute)
 	})
 }
 
@@ -556,10 +597,7 @@ func TestStopWithADrainTimeoutGivesUpOnlyOneDrain(t *testing.T) {
 
 		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped)
 		edit(w.management, func(o *v1alpha1.ScheduleOverride) { o.Spec.NodeDrainTimeout = "1m" })
-		w.run(58 * time.Second)
-		g.Expect(w.machine()).NotTo(BeNil())
-		w.run(2 * time.Second)
-		g.Expect(w.machine()).To(BeNil())
+		w.expectTimeoutIn(g, 59*time.Second)
 		g.Expect(w.sm().Status.LastFailedWindow.Message).To(ContainSubstring("jobs/build"))
 
 		w.run(2*time.Hour + 30*time.Minute)

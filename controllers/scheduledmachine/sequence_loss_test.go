@@ -64,6 +64,8 @@ type witness struct {
 	isExceptionalRemoval bool
 	// leftVolume is true if the manager has deleted the last Machine although it could see an attached volume.
 	leftVolume bool
+	// drainThatDeletedPod is the stored start of the last drain in which the manager has deleted the Pod.
+	drainThatDeletedPod string
 }
 
 // checkNoSilentLoss checks that the verdict reports a loss with its reason until the next usable Node, unless it reports
@@ -172,7 +174,10 @@ func (w *world) watchOutage(t time.Time) {
 	if !seen.isBlind {
 		seen.loss = cmp.Or(seen.unseenLoss, seen.loss)
 	}
-	*seen = witness{loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval, isExceptionalRemoval: seen.isExceptionalRemoval, leftVolume: seen.leftVolume}
+	*seen = witness{
+		loss: seen.loss, isScheduledRemoval: seen.isScheduledRemoval, isExceptionalRemoval: seen.isExceptionalRemoval,
+		leftVolume: seen.leftVolume, drainThatDeletedPod: seen.drainThatDeletedPod,
+	}
 }
 
 // reportNodeHealth copies the readiness of the Node to its Machine, which Cluster API does only with a control plane.
@@ -215,7 +220,8 @@ func (w *world) finishDrain() {
 	}
 
 	pod := get[corev1.Pod](w.workload)
-	isRunning := pod != nil && pod.DeletionTimestamp == nil
+	wasDeleted := w.witness.drainThatDeletedPod != "" && w.witness.drainThatDeletedPod == drained.Annotations[drainStart]
+	isUnevicted := wasDeleted || pod != nil && pod.DeletionTimestamp == nil
 	wasBlocked := drained.Status.Deletion != nil
 	w.allowDrainFailure(pod != nil && w.budgetBlocks || wasBlocked && (hasDrainTimedOut(drained) || !w.canAct())) // Cluster API evicts no Pod after the timeout.
 	skippedBy, isSkipped := drained.Annotations[clusterv1.ExcludeNodeDrainingAnnotation]
@@ -225,7 +231,7 @@ func (w *world) finishDrain() {
 	switch {
 	case w.witness.leftVolume && w.canAct() && !isReclaimed:
 		w.witness.loss = loss{v1alpha1.VolumeDetachTimedOutReason, "a host was deleted with its volume at " + time.Now().UTC().Format(time.TimeOnly)}
-	case !isRunning, isEvictedNow, !w.witness.isScheduledRemoval, isReclaimed, w.isPaused():
+	case !isUnevicted, isEvictedNow, !w.witness.isScheduledRemoval, isReclaimed, w.isPaused():
 	case !w.managerDown:
 		w.witness.loss = lost
 	case w.witness.sawBlockedDrain:

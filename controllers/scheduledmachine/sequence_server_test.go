@@ -213,6 +213,10 @@ func (s *server) Delete(_ context.Context, o client.Object, options ...client.De
 	if uid, version := stored.GetUID(), stored.GetResourceVersion(); ptr.Deref(required.UID, uid) != uid || ptr.Deref(required.ResourceVersion, version) != version {
 		return errConflict
 	}
+	if kindOf(o) == "Pod" {
+		return s.stopPod("delete")
+	}
+
 	stored.SetDeletionTimestamp(ptr.To(metav1.Now()))
 	err := s.write("delete", stored, clone(o))
 	if err == nil && len(stored.GetFinalizers()) == 0 {
@@ -266,7 +270,7 @@ func (w statusWriter) Patch(ctx context.Context, o client.Object, patch client.P
 	return w.server.Patch(ctx, o, patch)
 }
 
-// SubResource supports only evictions. A Pod without a termination grace period ends at once.
+// SubResource supports only evictions.
 func (s *server) SubResource(string) client.SubResourceClient { return evictions{server: s} }
 
 type evictions struct {
@@ -275,14 +279,19 @@ type evictions struct {
 }
 
 func (e evictions) Create(context.Context, client.Object, client.Object, ...client.SubResourceCreateOption) error {
-	if err := e.server.admit("evict", "Pod"); err != nil {
+	return e.server.stopPod("evict")
+}
+
+// stopPod evicts or deletes the Pod. Without a termination grace period, it ends at once.
+func (s *server) stopPod(verb string) error {
+	if err := s.admit(verb, "Pod"); err != nil {
 		return err
 	}
-	edit(e.server, func(pod *corev1.Pod) {
+	edit(s, func(pod *corev1.Pod) {
 		gracePeriod := time.Duration(ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, 0)) * time.Second
 		pod.DeletionTimestamp = &metav1.Time{Time: time.Now().Add(gracePeriod)}
 	})
-	e.server.removeStoppedPod()
+	s.removeStoppedPod()
 	return nil
 }
 

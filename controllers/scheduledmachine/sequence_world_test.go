@@ -201,6 +201,7 @@ func (w *world) admit(verb, kind string) error {
 	case verb == "list":
 		return nil
 	case verb == "evict" && w.budgetBlocks:
+		w.allowDrainFailure(w.hasDrainTimedOut()) // The loss is stored a second before the Pod is deleted.
 		return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
 	}
 	if w.writesUntilFailure--; w.writesUntilFailure == 0 {
@@ -214,6 +215,10 @@ func (w *world) admit(verb, kind string) error {
 		w.witness.isScheduledRemoval = w.wish() == shouldStop || w.sm().Spec.KillSwitch
 		w.witness.isExceptionalRemoval = w.isLeftToClusterAPI() || w.isReclaimed()
 		w.witness.leftVolume = w.hasVolume() && !w.witness.isExceptionalRemoval && !w.refusesPodList && !w.hasHookToRun()
+	}
+	if kind == "Pod" && verb == "delete" {
+		w.log("  the manager deletes the Pod")
+		w.witness.drainThatDeletedPod = w.machine().Annotations[drainStart]
 	}
 	w.checkWrite(verb, kind)
 	return nil

@@ -183,7 +183,8 @@ func (m *model) waitForVolume(o *clusterv1.Machine) {
 	}
 	m.losses.leftVolume = true
 	m.losses.endedVolumeWait = m.losses.endedVolumeWait || isEnded
-	m.losses.leftPodWithVolume = m.losses.leftPodWithVolume || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" && !m.nodes[o.Name].isEmpty
+	hasLostPod := m.nodes[o.Name].hasLostPod || o.Annotations[clusterv1.ExcludeNodeDrainingAnnotation] != "" && !m.nodes[o.Name].isEmpty
+	m.losses.leftPodWithVolume = m.losses.leftPodWithVolume || hasLostPod
 	m.remove(o)
 }
 

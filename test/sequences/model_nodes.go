@@ -103,7 +103,9 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 	node, _ := m.Cached(client.ObjectKey{}, o.Name)
 	if o.Spec.ProviderID != "" && !progress.Cordon().IsOn(node) {
 		progress.Cordon().SetOn(node)
-		m.nodes[o.Name] = hostNode{cordon: node.Annotations, isEmpty: m.nodes[o.Name].isEmpty}
+		cordoned := m.nodes[o.Name]
+		cordoned.cordon = node.Annotations
+		m.nodes[o.Name] = cordoned
 		m.version++
 	}
 }
@@ -112,8 +114,9 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 type hostNode struct {
 	// cordon holds the annotations of the manager's cordon, or nil.
 	cordon map[string]string
-	// isEmpty is true from the eviction of the Node's Pod until the cordon is removed.
-	isEmpty bool
+	// isEmpty is true from the eviction or deletion of the Node's Pod until the cordon is removed. hasLostPod is true if
+	// it was a deletion.
+	isEmpty, hasLostPod bool
 }
 
 // hasProtectedPod reports whether a disruption budget refuses the eviction of the Pod on a Machine's Node.
@@ -193,6 +196,18 @@ func (e evictions) Create(_ context.Context, pod, _ client.Object, _ ...client.S
 
 	node := m.nodes[pod.GetName()]
 	node.isEmpty = true
+	m.nodes[pod.GetName()] = node
+	m.version++
+	return nil
+}
+
+// Delete stops the Pod of a Node in spite of its disruption budget.
+func (c workloadCluster) Delete(_ context.Context, pod client.Object, _ ...client.DeleteOption) error {
+	m := c.model
+	m.losses.askedForEviction, m.losses.killedPod = true, true
+
+	node := m.nodes[pod.GetName()]
+	node.isEmpty, node.hasLostPod = true, true
 	m.nodes[pod.GetName()] = node
 	m.version++
 	return nil

@@ -227,7 +227,8 @@ type Moment struct {
 
 // losses describes the hosts that were drained or deleted at one moment.
 type losses struct {
-	// killedPod is true if the drain of a host without a volume was ended while a disruption budget protected a Pod.
+	// killedPod is true if the manager deleted a Pod, or if the drain of a host without a volume was ended while a
+	// disruption budget protected a Pod.
 	killedPod bool
 	// leftVolume is true if a volume was still attached. endedVolumeWait is true if the manager ended that wait, and
 	// leftPodWithVolume if it had also ended the drain.

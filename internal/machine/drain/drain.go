@@ -23,12 +23,16 @@ limitations under the License.
 //
 // The package evicts Pods with Cluster API's own drain package, so the same labels and MachineDrainRules apply. No call
 // waits for a Pod: each makes one attempt, and reports what remains.
+//
+// Unlike Cluster API, the package deletes the Pods that outlast the timeout of a drain, so that they can stop cleanly.
 package drain
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -78,7 +82,7 @@ type Report struct {
 	Progress shutdown.Drain
 	// TimesOut is the end of the timeout that is running, or zero.
 	TimesOut time.Time
-	// Loss describes what stops with the host after the timeouts.
+	// Loss describes the Pods and volumes that have outlasted the timeouts. It is zero unless IsOver is true.
 	Loss shutdown.Loss
 	// Postponed is true if no attempt was made although the cluster is healthy, for example while the manager connects.
 	Postponed bool
@@ -97,11 +101,15 @@ type findings struct {
 	podsAreGone, volumesAreDetached bool
 	running                         Running
 	hasVolumes                      bool
-	// isEvicting is true if an evicted Pod is within its termination grace period, or if an eviction has failed without
-	// being refused, and must be repeated.
-	isEvicting bool
+	// unevictable holds the Pods that are next in the drain order, and whose eviction is refused or keeps failing. awaited
+	// holds those that are next, and that the drain never evicts.
+	unevictable, awaited []*corev1.Pod
+	// podReport is the part of Obstacle that is about Pods.
+	podReport string
+	deletions deletions
 	// nodeCreated is zero if the Node is missing or could not be read.
-	nodeCreated time.Time
+	nodeCreated       time.Time
+	isNodeUnreachable bool
 	// isFollowed is true if a watch will trigger the next attempt.
 	isFollowed bool
 }
@@ -144,7 +152,8 @@ type Request struct {
 	Timeouts shutdown.Timeouts
 	// Now is the real time.
 	Now time.Time
-	// Confirm reports before the first eviction whether the drain is still due. It is nil if that was confirmed before its start.
+	// Confirm reports before the first eviction and before deletions whether the drain is still due. It is nil if that was
+	// confirmed before its start.
 	Confirm func() (bool, error)
 }
 
@@ -173,17 +182,11 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 	}
 
 	if result.Outcome == workload.Done && !report.IsOver {
-		report.RetryAfter = memory.nextDelay(len(found.running.Names), r.Now)
-		if found.isFollowed {
-			report.RetryAfter = PollInterval
-		}
-		if !report.TimesOut.IsZero() {
-			report.RetryAfter = min(report.RetryAfter, max(report.TimesOut.Sub(r.Now), time.Second))
-		}
+		report.RetryAfter = r.retryAfter(found, report.Progress, memory)
 	}
 
 	shutOutSince := memory.noteAccess(d.isShutOut(r.Cluster, result), r.Now)
-	endsWithoutDrain := report.IsOver && result.Failed()
+	endsWithoutDrain := report.IsOver && result.Failed() && report.Progress.Stop.Deadline.IsZero()
 	removal.IsCutOff = isCutOff(r.Cluster, shutOutSince, r.Now, endsWithoutDrain)
 	if removal.IsCutOff && d.WhoDrains(ctx, removal) == ByClusterAPI {
 		leftToClusterAPI.Handover = describeHandover(r.Machine, report.Obstacle)
@@ -192,20 +195,44 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 	return report
 }
 
+// retryAfter returns the delay after a successful attempt that has not ended the drain.
+func (r Request) retryAfter(found findings, progress shutdown.Drain, memory *round) time.Duration {
+	delay := memory.nextDelay(len(found.running.Names), r.Now)
+	switch {
+	case len(found.deletions.givenUp) > 0 || found.deletions.accepted > 0:
+		return time.Second
+	case found.isFollowed:
+		delay = PollInterval
+	}
+
+	next := r.Timeouts.Deadline(progress)
+	if lastCall := progress.Stop.Deadline.Add(-lastCallLead); lastCall.After(r.Now) {
+		next = lastCall
+	}
+	if next.IsZero() {
+		return delay
+	}
+	return min(delay, max(next.Sub(r.Now), time.Second))
+}
+
 // examine sends the requests of one attempt to the workload cluster.
 func (d *Drainer) examine(ctx context.Context, r Request) (findings, workload.Result) {
 	found := findings{podsAreGone: r.Skips.Pods, volumesAreDetached: r.Skips.Volumes}
+	log := ctrl.LoggerFrom(ctx) // The logger of an attempt is quiet.
 	result := d.attempt(ctx, d.Nodes.DoUnhurried, r.Cluster, r.Machine, func(ctx context.Context, v visit) error {
 		found.nodeCreated = v.node.CreationTimestamp.Time
+		found.isNodeUnreachable = noderefutil.IsNodeUnreachable(v.node)
 		if !r.Skips.Pods {
 			if err := d.evictPods(ctx, r, v, &found); err != nil {
 				return err
 			}
 		}
-		if r.Skips.Volumes {
-			return nil
+
+		var volumesErr error
+		if !r.Skips.Volumes {
+			volumesErr = v.checkVolumes(ctx, &found)
 		}
-		return v.checkVolumes(ctx, &found)
+		return cmp.Or(r.deleteOverduePods(ctx, log, v, &found), volumesErr)
 	})
 
 	found.Report = found.after(result)
@@ -233,8 +260,9 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 		return err
 	}
 
+	memory := d.roundOf(v.machine)
 	if len(pods.Pods()) > 0 {
-		if err := d.roundOf(v.machine).confirm(r); err != nil {
+		if err := memory.confirm(r); err != nil {
 			return err
 		}
 	}
@@ -246,24 +274,23 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 	}
 
 	found.podsAreGone = result.DrainCompleted()
-	found.isEvicting = slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod)
-	for _, failure := range d.roundOf(v.machine).failures {
-		found.IsRefused = found.IsRefused || isRefusal(failure)
-		found.isEvicting = found.isEvicting || !isRefusal(failure)
-	}
+	found.awaited = result.PodsToWaitCompletedNow
+	found.unevictable = memory.unevictable(pods.Pods())
+	found.IsRefused = slices.ContainsFunc(slices.Collect(maps.Values(memory.failures)), isRefusal)
 
 	// Nothing announces that a budget allows the next eviction, or that the Pod of an unreachable Node may be skipped.
-	waitsOnlyForStops := found.isEvicting && len(d.roundOf(v.machine).failures) == 0 && !noderefutil.IsNodeUnreachable(v.node)
+	waitsOnlyForStops := slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod) && len(memory.failures) == 0 && !found.isNodeUnreachable
 	found.isFollowed = waitsOnlyForStops && d.follow(ctx, v, result.PodsDeletionTimestampSet, listed.version)
 
-	found.addObstacle(status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes))
+	found.podReport = status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes)
+	found.addObstacle(found.podReport)
 	return nil
 }
 
 // isInGracePeriod reports whether an evicted Pod still has time to stop. Its deletionTimestamp is the end of that time,
 // and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
 func isInGracePeriod(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval
+	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval && !awaitsOnlyFinalizers(pod)
 }
 
 // runner is [workload.Nodes.DoUnhurried] or [workload.Nodes.DoAtOnce].

@@ -396,27 +396,25 @@ func TestDrainSkipsPodsOrVolumesOnRequest(t *testing.T) {
 	g.Expect(d.Drain(t.Context(), r)).To(And(HaveField("Progress.Ended", BeZero()), HaveField("Obstacle", And(ContainSubstring("jobs/web"), Not(ContainSubstring("data"))))))
 }
 
-func TestDrainGivesNoMoreTimeToAPodThatOutlastsItsGracePeriod(t *testing.T) {
-	f := newFixture()
-	report := f.drainer(terminating(pod("stuck"))).Drain(t.Context(), f.overdue())
-	NewWithT(t).Expect(report).To(And(HaveField("IsOver", true), HaveField("Loss.Failure.Message", ContainSubstring("jobs/stuck"))))
-}
-
-func TestDrainGivesMoreTimeToAFailedEvictionUnlessItWasRefused(t *testing.T) {
-	for message, needsMoreTime := range map[string]bool{
-		"Cannot evict pod as it would violate the pod's disruption budget.":                                   false,
-		"This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.":    false,
-		`admission webhook "eviction.example.com" denied the request: the Pod is being moved`:                 false,
-		`pods "web" is forbidden: ValidatingAdmissionPolicy 'keep' with binding 'keep' denied request: never`: false,
-		`Internal error occurred: failed calling webhook "eviction.example.com": connection refused`:          true,
-		"Too many requests, please try again later.":                                                          true,
-		"etcdserver: request timed out": true,
+func TestDrainRepeatsAFailedEvictionBeforeItGivesUpThePodUnlessItWasRefused(t *testing.T) {
+	for message, isRefused := range map[string]bool{
+		"Cannot evict pod as it would violate the pod's disruption budget.":                                   true,
+		"This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.":    true,
+		`admission webhook "eviction.example.com" denied the request: the Pod is being moved`:                 true,
+		`pods "web" is forbidden: ValidatingAdmissionPolicy 'keep' with binding 'keep' denied request: never`: true,
+		`Internal error occurred: failed calling webhook "eviction.example.com": connection refused`:          false,
+		"Too many requests, please try again later.":                                                          false,
+		"etcdserver: request timed out": false,
 	} {
 		t.Run(message, func(t *testing.T) {
-			f := newFixture()
+			g, f := NewWithT(t), newFixture()
 			f.evictionErr = &apierrors.StatusError{ErrStatus: metav1.Status{Status: metav1.StatusFailure, Code: http.StatusInternalServerError, Message: message}}
-			report := f.drainer(pod("web")).Drain(t.Context(), f.overdue())
-			NewWithT(t).Expect(report).To(And(HaveField("IsOver", !needsMoreTime), HaveField("IsRefused", !needsMoreTime)))
+			d := f.drainer(pod("web"))
+
+			first := d.Drain(t.Context(), f.overdue())
+			g.Expect(first.IsRefused).To(Equal(isRefused))
+			g.Expect(len(first.Progress.Stop.GivenUp) > 0).To(Equal(isRefused))
+			g.Expect(d.Drain(t.Context(), f.overdue()).Progress.Stop.GivenUp).To(ConsistOf("jobs/web"))
 		})
 	}
 }
@@ -437,17 +435,10 @@ func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
 		d.Drain(t.Context(), Request{Cluster: f.cluster, Machine: neighbor})
 		g.Expect(f.evicted).To(HaveKey("web"), "the neighbor is being drained")
 
-		last, _ := d.examine(t.Context(), f.request())
-		g.Expect(last.isEvicting).To(BeTrue())
-		g.Expect(last.hasVolumes).To(BeTrue())
+		last := d.Drain(t.Context(), f.request())
 		g.Expect(f.evicted).To(HaveKey("job"), "the second attempt continues after the Pod that hangs")
-
-		last.isEvicting, last.volumesAreDetached = false, true
-		g.Expect(f.overdue().judge(last).Loss.Failure.Message).To(And(
-			ContainSubstring("Still running (2): jobs/database, jobs/job."),
-			MatchRegexp("Pod jobs/database: .*deadline exceeded"),
-			Not(ContainSubstring("unreachable")),
-		))
+		g.Expect(last.Obstacle).To(And(
+			MatchRegexp("Pod jobs/database: .*deadline exceeded"), ContainSubstring("Still attached: data"), Not(ContainSubstring("unreachable"))))
 	})
 }
 

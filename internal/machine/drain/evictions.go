@@ -24,6 +24,7 @@ import (
 	"regexp"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -55,8 +56,8 @@ var errNoLongerDue = errors.New("the drain is no longer due")
 type round struct {
 	// answers holds the result of each request of this round, and previous those of the round before.
 	answers, previous map[podKey]error
-	// failures holds the errors of the last attempt.
-	failures []error
+	// failures holds the errors of the last attempt, and earlierFailures those of the attempt before.
+	failures, earlierFailures map[podKey]error
 	// isUnfinished is true if the last attempt had no time for some Pod.
 	isUnfinished bool
 	// shutOutSince is the time since which each attempt has had no connection or was forbidden, or zero.
@@ -73,6 +74,10 @@ type round struct {
 type podKey struct {
 	name client.ObjectKey
 	uid  types.UID
+}
+
+func keyOf(pod client.Object) podKey {
+	return podKey{name: client.ObjectKeyFromObject(pod), uid: pod.GetUID()}
 }
 
 // drainKey identifies one drain of a Machine.
@@ -93,13 +98,24 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 }
 
 // confirm returns an error unless the owner has confirmed the drain once.
-func (r *round) confirm(request Request) (err error) {
-	if r.isConfirmed || request.Confirm == nil {
+func (r *round) confirm(request Request) error {
+	if r.isConfirmed {
 		return nil
 	}
 
-	r.isConfirmed, err = request.Confirm()
-	if !r.isConfirmed {
+	err := request.confirm()
+	r.isConfirmed = err == nil
+	return err
+}
+
+// confirm returns an error unless the owner confirms that the drain is still due.
+func (r Request) confirm() error {
+	if r.Confirm == nil {
+		return nil
+	}
+
+	isDue, err := r.Confirm()
+	if !isDue {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
 	}
 	return nil
@@ -135,7 +151,7 @@ func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain
 	helper.RemoteClient = evictingClient{Client: v.remote, evict: func(pod, request client.Object) error {
 		err := r.evict(ctx, v.sender, pod, request)
 		if client.IgnoreNotFound(err) != nil {
-			r.failures = append(r.failures, err)
+			r.failures[keyOf(pod)] = err
 		}
 		return err
 	}}
@@ -147,12 +163,25 @@ func (r *round) beginAttempt() {
 	if !r.isUnfinished {
 		r.previous, r.answers = r.answers, map[podKey]error{}
 	}
-	r.isUnfinished, r.failures = false, nil
+	r.isUnfinished = false
+	r.earlierFailures, r.failures = r.failures, map[podKey]error{}
+}
+
+// unevictable returns those of the Pods whose eviction was refused in the last attempt, or has failed in the last two.
+func (r *round) unevictable(pods []*corev1.Pod) (stuck []*corev1.Pod) {
+	for _, pod := range pods {
+		failure := r.failures[keyOf(pod)]
+		hasFailedTwice := failure != nil && r.earlierFailures[keyOf(pod)] != nil
+		if isRefusal(failure) || hasFailedTwice {
+			stuck = append(stuck, pod)
+		}
+	}
+	return stuck
 }
 
 // evict returns the latest answer for a Pod. It sends a request only if this round has sent none, and ctx is not done.
 func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request client.Object) error {
-	key := podKey{name: client.ObjectKeyFromObject(pod), uid: pod.GetUID()}
+	key := keyOf(pod)
 	if answer, found := r.answers[key]; found {
 		return answer
 	}

@@ -48,23 +48,22 @@ func TestDrainContinuesSlowEvictionsWhereTheLastAttemptEnded(t *testing.T) {
 		f := newFixture()
 		d := f.refuseSlowly()
 
-		for _, attempt := range []struct {
-			requested []string
-			// needsMoreTime is true until each Pod has been refused once.
-			needsMoreTime bool
-		}{
-			{[]string{"db-0", "db-1"}, true},
-			{[]string{"db-2", "db-3"}, true},
-			{[]string{"db-4"}, false},
-			{[]string{"db-0", "db-1"}, false},
-		} {
+		for _, requested := range [][]string{{"db-0", "db-1"}, {"db-2", "db-3"}, {"db-4"}, {"db-0", "db-1"}} {
 			clear(f.evicted)
 			started := time.Now()
-			report := d.Drain(t.Context(), f.overdue())
-			g.Expect(slices.Sorted(maps.Keys(f.evicted))).To(Equal(attempt.requested))
-			g.Expect(time.Since(started)).To(Equal(time.Duration(len(attempt.requested))*f.evictionDelay), "the requests are in series")
-			g.Expect(report.IsOver).To(Equal(!attempt.needsMoreTime))
+			d.Drain(t.Context(), f.request())
+			g.Expect(slices.Sorted(maps.Keys(f.evicted))).To(Equal(requested))
+			g.Expect(time.Since(started)).To(Equal(time.Duration(len(requested))*f.evictionDelay), "the requests are in series")
 		}
+	})
+}
+
+func TestDrainDoesNotLetSlowEvictionsUseUpTheTimeToStop(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, f := NewWithT(t), newFixture()
+		d := f.refuseSlowly()
+		g.Expect(d.Drain(t.Context(), f.overdue()).Progress.Stop.GivenUp).To(HaveLen(2))
+		g.Expect(d.Drain(t.Context(), f.overdue()).Progress.Stop.GivenUp).To(HaveLen(5))
 	})
 }
 

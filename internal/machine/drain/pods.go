@@ -147,8 +147,10 @@ func (c *podFilter) List(ctx context.Context, list client.ObjectList, options ..
 
 func sortedNames(pods *capidrain.PodDeleteList) (names []string) {
 	for _, pod := range pods.Pods() {
-		names = append(names, client.ObjectKeyFromObject(pod).String())
+		names = append(names, nameOf(pod))
 	}
 	slices.Sort(names)
 	return names
 }
+
+func nameOf(pod *corev1.Pod) string { return client.ObjectKeyFromObject(pod).String() }

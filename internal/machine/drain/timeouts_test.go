@@ -42,8 +42,9 @@ func TestJudgeEndsADrainOnlyAfterItsTimeouts(t *testing.T) {
 	expired := shutdown.Drain{Started: noon.Add(-time.Hour), Ended: noon.Add(-30 * time.Minute)}
 	limited, unlimited := shutdown.Timeouts{Pods: 5 * time.Minute, Volumes: 30 * time.Minute}, shutdown.Timeouts{}
 	unreachable := findings{}
-	blocked := findings{volumesAreDetached: true}
-	stopping := findings{volumesAreDetached: true, isEvicting: true}
+	stopping := shutdown.Drain{Started: overdue.Started, Stop: shutdown.Stop{Deadline: noon.Add(time.Second)}}
+	stopped := shutdown.Drain{Started: overdue.Started, Stop: shutdown.Stop{Deadline: noon}}
+	blocked := findings{volumesAreDetached: true, running: Running{Names: []string{"jobs/db"}}}
 
 	for name, row := range map[string]struct {
 		stored   shutdown.Drain
@@ -53,12 +54,15 @@ func TestJudgeEndsADrainOnlyAfterItsTimeouts(t *testing.T) {
 	}{
 		"waits for the connection after both timeouts":           {expired, limited, findings{Report: Report{Postponed: true}}, false},
 		"waits for a blocked Pod":                                {started, limited, blocked, false},
-		"gives up on a blocked Pod after the drain timeout":      {overdue, limited, blocked, true},
-		"gives up on a blocked Pod once the others are gone":     {ended, limited, blocked, true},
+		"gives a Pod time to stop after the drain timeout":       {overdue, limited, blocked, false},
+		"gives a Pod time to stop after both timeouts":           {expired, limited, blocked, false},
 		"waits for an unreachable cluster":                       {ended, limited, unreachable, false},
 		"gives up on an unreachable cluster after both timeouts": {expired, limited, unreachable, true},
-		"waits for a stopping Pod":                               {ended, limited, stopping, false},
-		"gives up on a stopping Pod after both timeouts":         {expired, limited, stopping, true},
+		"waits for a stopping Pod":                               {stopping, limited, blocked, false},
+		"gives up on a stopping Pod at its deadline":             {stopped, limited, blocked, true},
+		"keeps that deadline if the cluster becomes unreachable": {stopped, limited, unreachable, true},
+		"waits for a volume that has been attached since":        {stopped, limited, findings{hasVolumes: true}, false},
+		"waits for a stopping Pod once the timeout is removed":   {stopped, unlimited, blocked, false},
 		"waits for a blocked Pod without a timeout":              {overdue, unlimited, blocked, false},
 		"waits for an unreachable cluster without a timeout":     {overdue, unlimited, unreachable, false},
 		"waits for volumes without a timeout":                    {expired, unlimited, findings{podsAreGone: true}, false},
@@ -72,8 +76,7 @@ func TestJudgeEndsADrainOnlyAfterItsTimeouts(t *testing.T) {
 	}
 }
 
-// The drain's end time must not be stored too early. After a rollback, the earlier release stops evicting Pods once it
-// finds an end time, and counts the volume timeout from it.
+// The drain's end time must not be stored too early, because the timeout for volumes counts from it.
 func TestJudgeSetsAnEndOnlyIfThePodsAreGoneOrOutOfTime(t *testing.T) {
 	recent := noon.Add(-time.Minute)
 	old := noon.Add(-time.Hour)
@@ -82,7 +85,7 @@ func TestJudgeSetsAnEndOnlyIfThePodsAreGoneOrOutOfTime(t *testing.T) {
 		found  findings
 		want   shutdown.Drain
 	}{
-		"a Pod is stopping":         {shutdown.Drain{Started: recent}, findings{isEvicting: true}, shutdown.Drain{Started: recent}},
+		"a Pod is stopping":         {shutdown.Drain{Started: recent}, findings{}, shutdown.Drain{Started: recent}},
 		"only volumes remain":       {shutdown.Drain{Started: recent}, findings{podsAreGone: true}, shutdown.Drain{Started: recent, Ended: noon}},
 		"a Pod has appeared":        {shutdown.Drain{Started: recent, Ended: recent}, findings{}, shutdown.Drain{Started: recent}},
 		"the timeout has expired":   {shutdown.Drain{Started: old}, findings{}, shutdown.Drain{Started: old, Ended: noon}},
@@ -117,7 +120,7 @@ func TestJudgeReportsALossOnlyIfPodsOrVolumesRemain(t *testing.T) {
 }
 
 func TestJudgeWaitsForNoPodWithATimeoutOfOneSecond(t *testing.T) {
-	stopping := findings{volumesAreDetached: true, isEvicting: true}
+	stopping := findings{volumesAreDetached: true, running: Running{Names: []string{"jobs/db"}}}
 	report := judgeAtNoon(shutdown.Drain{Started: noon.Add(-time.Second)}, shutdown.Timeouts{Pods: time.Second, Volumes: time.Hour}, stopping)
 	NewWithT(t).Expect(report).To(And(HaveField("IsOver", true), HaveField("Loss", BeZero())))
 }

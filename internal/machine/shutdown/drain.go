@@ -17,59 +17,139 @@ limitations under the License.
 package shutdown
 
 import (
+	"slices"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
 )
 
 // These annotations store a [Drain] on a Machine. Their prefix is reserved, so a machineTemplate cannot set them.
 const (
 	DrainStartAnnotation = v1alpha1.ShutdownSinceAnnotation + ".drain-start"
 	DrainEndAnnotation   = v1alpha1.ShutdownSinceAnnotation + ".drain-end"
+	DrainStopAnnotation  = v1alpha1.ShutdownSinceAnnotation + ".drain-stop"
 )
+
+// TimeToStop is how long a host waits for the Pods that have outlasted the timeout of its drain.
+const TimeToStop = time.Minute
 
 // Drain is the progress of the drain that precedes the deletion of a Machine. The times come from the real clock, like
 // those of Cluster API's drain.
 type Drain struct {
 	// Started is zero if there is no such drain.
 	Started time.Time
-	// Ended is set when the Pods are gone or the drain has timed out. It is the start of nodeVolumeDetachTimeout.
-	// Evictions continue afterwards.
+	// Ended is set if a volume may be attached when the Pods are gone or the drain has timed out. It is the start of
+	// nodeVolumeDetachTimeout. Evictions continue afterwards.
 	Ended time.Time
+	// Stop is zero until the drain has timed out.
+	Stop Stop
 }
 
-// DrainOf returns the drain that is stored on a Machine. An invalid time counts as missing.
+// Stop is the progress of stopping the Pods that have outlasted the timeout of a drain.
+type Stop struct {
+	// Deadline is the time at which the host is deleted at the latest. It is zero while a volume keeps the host.
+	Deadline time.Time `json:"deadline,omitzero"`
+	// GivenUp holds the sorted names of the Pods that the manager deletes instead of evicting them, as NAMESPACE/NAME.
+	// A name is stored before the deletion, which destroys the evidence of the loss.
+	GivenUp []string `json:"givenUp,omitempty"`
+	// GivenUpAt and Report are the time and the report of the attempt that gave up the first Pod.
+	GivenUpAt time.Time `json:"givenUpAt,omitzero"`
+	Report    string    `json:"report,omitempty"`
+}
+
+// storedStop names its drain, because v0.1.17 leaves the annotation behind when it cancels a drain after a rollback.
+type storedStop struct {
+	DrainStart time.Time `json:"drainStart"`
+	Stop
+}
+
+// DrainOf returns the drain that is stored on a Machine. An invalid value counts as missing.
 func DrainOf(machine *clusterv1.Machine) Drain {
 	var d Drain
 	d.Started, _ = time.Parse(time.RFC3339Nano, machine.Annotations[DrainStartAnnotation])
 	d.Ended, _ = time.Parse(time.RFC3339Nano, machine.Annotations[DrainEndAnnotation])
+
+	text, hasStop := machine.Annotations[DrainStopAnnotation]
+	if !hasStop {
+		return d
+	}
+	if stored := codec.DecodeOrZero[storedStop](text); stored.DrainStart.Equal(d.Started) {
+		d.Stop = stored.Stop
+	}
 	return d
 }
 
-// Equal reports whether two drains have the same times.
+// Equal reports whether two drains have the same progress.
 func (d Drain) Equal(other Drain) bool {
-	return d.Started.Equal(other.Started) && d.Ended.Equal(other.Ended)
+	return d.Started.Equal(other.Started) && d.Ended.Equal(other.Ended) && d.Stop.equal(other.Stop)
 }
 
-// SetOn writes the annotations, and removes those whose time is zero.
+func (s Stop) equal(other Stop) bool {
+	return s.Deadline.Equal(other.Deadline) && slices.Equal(s.GivenUp, other.GivenUp)
+}
+
+// SetOn writes the annotations, and removes those whose value is zero.
 func (d Drain) SetOn(machine *metav1.ObjectMeta) {
 	setTime(machine, DrainStartAnnotation, d.Started)
 	setTime(machine, DrainEndAnnotation, d.Ended)
+	if d.Stop.equal(Stop{}) {
+		delete(machine.Annotations, DrainStopAnnotation)
+		return
+	}
+
+	stored := storedStop{DrainStart: d.Started.UTC(), Stop: d.Stop}
+	stored.Deadline, stored.GivenUpAt = stored.Deadline.UTC(), stored.GivenUpAt.UTC()
+	metav1.SetMetaDataAnnotation(machine, DrainStopAnnotation, codec.Encode(stored))
 }
 
-// Timeouts limit a drain. In the manager's, any Pod keeps the Machine until Pods expires. Afterwards, volumes, stopping
-// Pods and a Node that cannot be checked keep it until Volumes expires. Zero means no limit.
+// LossOfGivenUpPods returns the failure that is already certain before the host is deleted, or nil.
+func (d Drain) LossOfGivenUpPods(m *clusterv1.Machine) *v1alpha1.FailedWindow {
+	return d.Loss(Timeouts{}, m, Remains{}, nil).Failure
+}
+
+// Loss is like [LossOf], and adds the Pods that the drain has given up.
+func (d Drain) Loss(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss {
+	if len(d.Stop.GivenUp) == 0 {
+		return LossOf(t, m, r, running)
+	}
+
+	r.Pods, r.arePodsGivenUp = true, true
+	r.WaitsEndedAt = d.Stop.GivenUpAt // Each report of this drain has the same time, so that it counts as one failure.
+	if !strings.Contains(r.Report, d.Stop.Report) {
+		r.Report = strings.TrimSpace(r.Report + "\n" + d.Stop.Report)
+	}
+	return LossOf(t, m, r, sets.List(sets.New(d.Stop.GivenUp...).Insert(running...)))
+}
+
+// Timeouts limit a drain. In the manager's, any Pod keeps the Machine until Pods expires. Afterwards, volumes and a Node
+// that cannot be checked keep it until Volumes expires, and the remaining Pods for [TimeToStop]. Zero means no limit.
 type Timeouts struct {
 	Pods, Volumes time.Duration
 }
 
-// Deadline returns the end of the timeout that a drain has reached, or zero if it has no limit.
-func (t Timeouts) Deadline(progress Drain) time.Time {
-	if !progress.Ended.IsZero() {
-		return Deadline(progress.Ended, t.Volumes)
+// DescribeTimeout tells a user what follows a nodeDrainTimeout, and when the host is deleted.
+func DescribeTimeout(timeout string) string {
+	when := "within a minute"
+	if SkipsWait(durationOr(timeout, 0)) {
+		when = "at once"
 	}
-	return Deadline(progress.Started, t.Pods)
+	return "The remaining Pods are then stopped, and the host is deleted " + when + ", unless a volume is still attached."
+}
+
+// Deadline returns the end of the wait that a drain has reached, or zero if it has no limit.
+func (t Timeouts) Deadline(progress Drain) time.Time {
+	switch {
+	case !progress.Stop.Deadline.IsZero():
+		return progress.Stop.Deadline
+	case !progress.Ended.IsZero():
+		return Deadline(progress.Ended, t.Volumes)
+	default:
+		return Deadline(progress.Started, t.Pods)
+	}
 }

@@ -34,8 +34,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
-// A shutdown is judged once, when its host is deleted. A drain that has timed out is no loss yet, because its Pods can
-// still finish during the wait for volumes.
+// A drain that has timed out is no loss yet, because its Pods can still finish. A Pod is lost when the manager gives it up,
+// or when its host is deleted.
 
 // Remains describes what the timeouts of a shutdown have left on a host.
 type Remains struct {
@@ -47,6 +47,22 @@ type Remains struct {
 	Report string
 	// WaitsEndedAt is the time at which the waits for the host ended, or zero while one continues.
 	WaitsEndedAt time.Time
+	// DeletionFailure explains why the manager could not delete a Pod that it has given up. It is usually empty.
+	DeletionFailure string
+
+	arePodsGivenUp bool
+}
+
+func (r Remains) describeLostPods(m *clusterv1.Machine) string {
+	timedOut := "The drain of Machine " + m.Name + " timed out, so "
+	switch {
+	case r.DeletionFailure != "":
+		return timedOut + "its host is deleted with the remaining Pods. Some got no signal, because the manager could not delete them: " + r.DeletionFailure + "."
+	case r.arePodsGivenUp:
+		return timedOut + "the remaining Pods are deleted before their host."
+	default:
+		return timedOut + "its host is deleted with the remaining Pods."
+	}
 }
 
 // Loss is the result of a shutdown. It is zero if nothing was lost.
@@ -78,7 +94,7 @@ func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
 }
 
 // LossOf returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it. running names
-// the Pods that stop with the host, if they are known. The report cannot replace them: it names only a few Pods for each
+// the lost Pods, if they are known. The report cannot replace them: it names only a few Pods for each
 // cause, and some of those may have left since.
 func LossOf(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss {
 	if r.WaitsEndedAt.IsZero() {
@@ -94,8 +110,7 @@ func LossOf(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss 
 	losesPods := r.Pods && !SkipsWait(t.Pods)
 	if losesPods {
 		reasons = append(reasons, v1alpha1.DrainTimedOutReason)
-		sentences = append(sentences, "The drain of Machine "+m.Name+" timed out, so its host is deleted with the remaining Pods. "+
-			"The remedy depends on why they stayed or returned (see docs/troubleshooting.md#a-drain-timed-out).")
+		sentences = append(sentences, r.describeLostPods(m), "The remedy depends on why they stayed or returned (see docs/troubleshooting.md#a-drain-timed-out).")
 	}
 	if len(reasons) == 0 {
 		return Loss{}

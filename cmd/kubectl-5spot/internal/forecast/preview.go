@@ -125,7 +125,7 @@ func (p *Preview) DrainLimit() string {
 	if p.drainTimeout == "" {
 		return "The Node is drained first, with no time limit, so a Pod that cannot be evicted keeps the host running."
 	}
-	return "The Node is drained first, for at most " + p.drainTimeout + ". The Pods that remain then stop with the host."
+	return "The Node is drained first, for at most " + p.drainTimeout + ". " + shutdown.DescribeTimeout(p.drainTimeout)
 }
 
 // Deleted describes when the created objects are deleted, such as "5m after the window closes".

@@ -154,8 +154,8 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 
 // stateAnnotations are the annotations of a Machine that do not come from spec.machineTemplate.
 var stateAnnotations = []string{
-	v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, v1alpha1.SourceHashAnnotation, inputs.EarlyStartAnnotation,
-	v1alpha1.FromPoolAnnotation, v1alpha1.InitialTaintsAnnotation,
+	v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, shutdown.DrainStopAnnotation,
+	v1alpha1.SourceHashAnnotation, inputs.EarlyStartAnnotation, v1alpha1.FromPoolAnnotation, v1alpha1.InitialTaintsAnnotation,
 }
 
 // templateAnnotationKeys returns the keys of the annotations that this controller set and that must be removed

@@ -170,6 +170,7 @@ func timeoutHint(s state.Snapshot) string {
 	waitsForPods := !hasDrainEnded && (!state.IsDeleting(s.Machine) || step == clusterv1.MachineDeletingDrainingNodeReason)
 
 	switch {
+	case !s.CurrentDrain().Stop.Deadline.IsZero():
 	case waitsForVolumes && s.Timeouts().Volumes == 0:
 		return bullet("The wait has no time limit: remove its cause, or set spec.nodeVolumeDetachTimeout to delete the host with its volumes attached")
 	case waitsForPods && s.Timeouts().Pods == 0 && s.IsReclaimed(): // The reclaim occupies the override.

@@ -169,10 +169,11 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 
 	removed := o.Current.ScaledAway(o.Machines)
 	c, hasEvidence := o.judgeShutdowns(d, removed, realNow)
-	if hasEvidence {
+	c = cmp.Or(c, o.pendingLossOfDrains())
+	if hasEvidence || c != nil {
 		return c
 	}
-	if stored != nil { // The Machines are gone, and nothing has shown that their Pods stopped first.
+	if stored != nil { // The Machines are gone or stay, and nothing has shown that their Pods stopped in time.
 		return windowFailed(status.NewFailedWindow(stored.LastTransitionTime.Time, stored.Reason, stored.Message))
 	}
 
@@ -182,6 +183,23 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return nil
 	}
 	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
+}
+
+// pendingLossOfDrains returns an Unknown condition if a running drain of the manager has given up Pods, and otherwise nil.
+// The condition keeps that loss if the drain is cancelled, or starts again after a pause.
+func (o *Observed) pendingLossOfDrains() *metav1.Condition {
+	for _, m := range o.Members() {
+		if m.Stage != scaledown.Draining && m.Stage != scaledown.Removing {
+			continue
+		}
+
+		failed := windowFailed(scaledown.CurrentDrain(m.Machine).LossOfGivenUpPods(m.Machine))
+		if failed != nil {
+			failed.Status = metav1.ConditionUnknown
+			return failed
+		}
+	}
+	return nil
 }
 
 // InterruptedDrains returns the Machines that someone else has deleted while the manager's drain still waited.

@@ -117,7 +117,7 @@ func drainRisk(o *decide.Observed) string {
 		return ""
 	}
 	return fmt.Sprintf("The pool is scaled to 0 without a drain timeout, so a PodDisruptionBudget can keep a host running until the next window: "+
-		"set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s", o.Topology.Path(), o.Cluster.Name)
+		"set %s.deletion.nodeDrainTimeoutSeconds in Cluster %s. To limit the wait for volumes too, set nodeVolumeDetachTimeoutSeconds beside it", o.Topology.Path(), o.Cluster.Name)
 }
 
 // closesCompletely reports whether the pool has no replicas while all its schedules are inactive.

@@ -169,7 +169,8 @@ func (r *overrideRun) describeGivenUpPods(ctx context.Context, target overrideTa
 
 	pending := live.Pending{Overrides: maps.Clone(r.pending.Overrides)}
 	pending.Overrides[inputs.OverrideKey(target.Object)] = override
-	lines := []string{"Each drain ends " + override.Spec.NodeDrainTimeout + " after its start. The Pods that remain then stop with their host."}
+	timeout := override.Spec.NodeDrainTimeout
+	lines := []string{"Each drain ends " + timeout + " after its start. " + shutdown.DescribeTimeout(timeout)}
 	for _, t := range append([]overrideTarget{target}, target.members...) {
 		if t.Object != target.Object && (t.Paused || t.hasOwnOverride(r.now)) {
 			continue

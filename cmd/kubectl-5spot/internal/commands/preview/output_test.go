@@ -57,7 +57,7 @@ Objects created for each window
   KubeadmConfig batch-worker, from spec.bootstrapSpec
   Machine batch-worker
   They are deleted 5m after the window closes.
-  The Node is drained first, for at most 5m. The Pods that remain then stop with the host.
+  The Node is drained first, for at most 5m. The remaining Pods are then stopped, and the host is deleted within a minute, unless a volume is still attached.
 
 Taints of each new Node
   workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready.
