@@ -141,21 +141,38 @@ func (r *round) nextDelay(pods int, now time.Time) time.Duration {
 }
 
 // requestEvictions evicts the Pods that are next in the drain order, until evictionTime is over.
+//
+// Cluster API's package first chooses the Pods, and then describes the answers. It does not send the requests, because
+// it would skip the remaining Pods after one slow answer.
 func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
+	type request struct{ pod, body client.Object }
+	var requests []request
+	v.walkEvictions(ctx, pods, func(pod, body client.Object) error {
+		requests = append(requests, request{pod: pod, body: body})
+		return nil
+	})
+
 	r := d.roundOf(v.machine)
 	r.beginAttempt()
-	ctx, cancel := context.WithTimeout(ctx, evictionTime)
+	limited, cancel := context.WithTimeout(ctx, evictionTime)
 	defer cancel()
 
-	helper := *v.helper
-	helper.RemoteClient = evictingClient{Client: v.remote, evict: func(pod, request client.Object) error {
-		err := r.evict(ctx, v.sender, pod, request)
-		if client.IgnoreNotFound(err) != nil {
-			r.failures[keyOf(pod)] = err
+	answers := map[podKey]error{}
+	for _, next := range requests {
+		key := keyOf(next.pod)
+		answers[key] = r.evict(limited, v.sender, next.pod, next.body)
+		if client.IgnoreNotFound(answers[key]) != nil {
+			r.failures[key] = answers[key]
 		}
-		return err
-	}}
-	return helper.EvictPods(context.WithoutCancel(ctx), pods) // The round also answers after evictionTime.
+	}
+	return v.walkEvictions(ctx, pods, func(pod, _ client.Object) error { return answers[keyOf(pod)] })
+}
+
+// walkEvictions calls a function in place of each eviction that Cluster API's package would request.
+func (v visit) walkEvictions(ctx context.Context, pods *capidrain.PodDeleteList, evict func(pod, request client.Object) error) capidrain.EvictionResult {
+	helper := *v.helper
+	helper.RemoteClient = evictingClient{Client: v.remote, evict: evict}
+	return helper.EvictPods(ctx, pods)
 }
 
 // beginAttempt continues an unfinished round, or starts the next one.

@@ -87,12 +87,12 @@ func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIg
 	helper.RemoteClient = filter
 	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
 	switch {
-	case err == nil:
-		return pods, nil
 	case filter.failure != nil:
 		return nil, filter.failure
-	default:
+	case err != nil:
 		return nil, obstacle{err} // For example, a MachineDrainRule is invalid.
+	default:
+		return pods, nil
 	}
 }
 
@@ -102,7 +102,7 @@ type podFilter struct {
 	client.Client
 	omits      func(corev1.Pod) bool
 	namespaces []string
-	// failure is the error of the first failed request. For some requests, Cluster API's package keeps only the text.
+	// failure is the error of the first failed request. Cluster API's package ignores that of a DaemonSet, and would evict its Pod.
 	failure error
 }
 
