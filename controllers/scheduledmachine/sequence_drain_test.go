@@ -355,7 +355,7 @@ func TestLossOfADeletedPodOutlastsARestartAndAPause(t *testing.T) {
 			runDrainExample(t, func(g Gomega, w *world) {
 				w.closeWindow()
 				w.run(10*time.Minute + 30*time.Second)
-				g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(ContainSubstring("times out 2000-01-01T01:11:01Z"))
+				g.Expect(conditions.GetMessage(w.sm(), v1alpha1.MachineReadyCondition)).To(ContainSubstring("times out 2000-01-01T01:11:00Z"))
 
 				interrupt(w)
 				g.Expect(w.verdictAfter(time.Minute)).To(MatchRegexp(hasLostPods + `Still running \(1\): jobs/build`))

@@ -102,8 +102,7 @@ func TestPauseReopensTheNodeAndTheShutdownStartsAgain(t *testing.T) {
 				w.run(10 * time.Minute)
 				g.Expect(w.node().Spec.Unschedulable).To(BeTrue())
 				g.Expect(w.sm().Status.LastFailedWindow).To(BeNil())
-				w.run(2 * time.Second)
-				g.Expect(w.machine()).To(BeNil())
+				w.expectTimeoutIn(g, time.Second)
 			})
 		})
 	}

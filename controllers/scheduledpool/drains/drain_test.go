@@ -142,11 +142,13 @@ func TestReconcileEvictsNoPodDuringAPauseAndRestartsTheTimeoutAfterwards(t *test
 	}
 }
 
-func TestReconcileStoresTheLossOfADrainAtItsTimeout(t *testing.T) {
+func TestReconcileStoresTheLossOfADrainAMinuteAfterItsTimeout(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p := newDrainingPool(t, func(*drainingPool) {})
 		p.reconcile()
-		time.Sleep(time.Hour - time.Second)
+		time.Sleep(time.Hour)
+		p.reconcile()
+		time.Sleep(shutdown.TimeToStop - time.Second)
 		p.reconcile()
 		p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(HaveField("IsOver", false))
 
