@@ -49,7 +49,7 @@ const (
 	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
 	// cause. This is a warning, and lasts until a Node is usable again.
 	LastWindowFailedReason = "LastWindowFailed"
-	// DrainTimedOutReason: the last window has failed, because a host was deleted while Pods were still running.
+	// DrainTimedOutReason: the last window has failed, because Pods were still running after the timeout of a drain.
 	DrainTimedOutReason = "DrainTimedOut"
 	// VolumeDetachTimedOutReason: the last window has failed, because a host was deleted while a volume was still attached.
 	VolumeDetachTimedOutReason = "VolumeDetachTimedOut"
@@ -75,7 +75,7 @@ const (
 const (
 	// MachineReplacedEvent: a Machine that had failed to start was replaced.
 	MachineReplacedEvent = "MachineReplaced"
-	// DrainTimedOutEvent: a host is deleted with the Pods that outlasted nodeDrainTimeout. The message contains the last
-	// report of the drain. For a ScheduledMachine, it also lists these Pods.
+	// DrainTimedOutEvent: a host is deleted after Pods have outlasted nodeDrainTimeout. The message lists these Pods if they
+	// are known, and contains the last report of the drain.
 	DrainTimedOutEvent = "DrainTimedOut"
 )

@@ -97,7 +97,8 @@ type ScheduledPoolSpec struct {
 	// nodeDrainTimeout limits the drain of the Node of each Machine that the schedule removes. It
 	// applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
 	// is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
-	// required if outside is 0, unless machinePool is set.
+	// required if outside is 0, unless machinePool is set. After a timeout, the manager deletes the remaining Pods,
+	// even if they have a disruption budget. The host waits for them for at most one more minute, or not at all with 1s.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`

@@ -240,7 +240,8 @@ spec:
                   nodeDrainTimeout limits the drain of the Node of each Machine that the schedule removes. It
                   applies to the Machines of a rollout or a remediation only if the schedule scales their pool to 0. The value
                   is a duration of at most 24h, such as 10m. With 0s or no value, the drain never times out. The field is
-                  required if outside is 0, unless machinePool is set.
+                  required if outside is 0, unless machinePool is set. After a timeout, the manager deletes the remaining Pods,
+                  even if they have a disruption budget. The host waits for them for at most one more minute, or not at all with 1s.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

@@ -9,7 +9,7 @@ spec:
   schedule:
     ref: {name: nights}
   gracefulShutdownTimeout: 0s   # Start the drain as soon as the window closes.
-  nodeDrainTimeout: 5m          # Then return the host to its owner, even if Pods remain.
+  nodeDrainTimeout: 5m          # Then delete the remaining Pods, and return the host a minute later.
   nodeTaints:
   - {key: lent, value: "true", effect: NoSchedule}
   holdUntilTainted: true        # A reused host can be Ready before the manager sees it.

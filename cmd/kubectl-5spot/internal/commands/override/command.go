@@ -67,8 +67,9 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
 			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +
 			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" +
-			"With --drain-timeout, the drain ends after that time, counted from its start, and the remaining Pods stop with their\n" +
-			"host. The command names these Pods. Outside a window, it skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
+			"With --drain-timeout, the drain ends after that time, counted from its start, and the remaining Pods are deleted.\n" +
+			"The host goes within a minute, unless a volume is still attached. The command names these Pods. Outside a window,\n" +
+			"it skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
 		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
 
