@@ -365,6 +365,15 @@ func TestLossOfADeletedPodOutlastsARestartAndAPause(t *testing.T) {
 	}
 }
 
+func TestLossOfAVolumeIsAddedToThatOfADeletedPod(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.toggleVolume()
+		w.closeWindow()
+		g.Expect(w.verdictAfter(11 * time.Minute)).To(MatchRegexp(hasLostPods + "jobs/build"))
+		g.Expect(w.verdictAfter(30 * time.Minute)).To(MatchRegexp("^Warning/VolumeDetachTimedOut: .*jobs/build.*Still attached: data"))
+	})
+}
+
 func TestDrainStartsAgainAfterAnInterruption(t *testing.T) {
 	for name, interrupt := range map[string]func(*world){
 		"a pause of the Cluster": func(w *world) {
