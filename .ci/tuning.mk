@@ -14,7 +14,7 @@ BATCH = $(shell chrt --batch 0 echo chrt --batch 0 2> /dev/null)
 
 # slowest-first PACKAGES reorders packages, because a run ends sooner if the slowest suites start first.
 # booking and kubectl start later: together with scheduledpool, they would overload their shared API server.
-SLOWEST := ./test/alerts $(addprefix ./test/integration/,operations scheduledpool scheduledmachine providerid) ./test/sequences \
+SLOWEST := ./test/alerts $(addprefix ./test/integration/,operations drains scheduledpool scheduledmachine providerid) ./test/sequences \
 	$(addprefix ./test/integration/,crash aetherinstallation) ./controllers/scheduledmachine \
 	$(addprefix ./test/e2e/,clusterctl providers aether kubeadm)
 slowest-first = $(filter $(1),$(SLOWEST)) $(call suites-first,$(filter-out $(SLOWEST),$(1)))

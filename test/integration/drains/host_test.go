@@ -20,6 +20,8 @@ package drains_test
 
 import (
 	"fmt"
+	"slices"
+	"sync"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -27,6 +29,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/watch"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -35,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/versions"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend/simulated"
 )
@@ -196,8 +200,25 @@ func (h host) finishShutdown() {
 	})
 }
 
-// lostPods waits until the host is deleted, and returns its unfinished Pods, except those of DaemonSets and
-// those that a rule skips.
+// deletedPods holds each running Pod that was deleted without an eviction, by its UID.
+var deletedPods sync.Map
+
+// recordDeletedPods tells a deletion from an eviction by the condition that the API server adds for the latter.
+func recordDeletedPods() {
+	GinkgoHelper()
+	isEviction := func(c corev1.PodCondition) bool { return c.Type == corev1.DisruptionTarget }
+	stop, err := versions.Watch(ctx, workload.Client, &corev1.PodList{}, "", func(event watch.Event) {
+		pod := event.Object.(*corev1.Pod)
+		if !pod.DeletionTimestamp.IsZero() && pod.Status.Phase == corev1.PodRunning && !slices.ContainsFunc(pod.Status.Conditions, isEviction) {
+			deletedPods.Store(pod.UID, *pod)
+		}
+	})
+	Expect(err).NotTo(HaveOccurred())
+	DeferCleanup(stop)
+}
+
+// lostPods waits until the host is deleted, and returns its unfinished Pods and those that were deleted, except those of
+// DaemonSets and those that a rule skips.
 func (h host) lostPods() (names []string) {
 	GinkgoHelper()
 	Eventually(expectations.Get(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: h.key()})).
@@ -205,11 +226,16 @@ func (h host) lostPods() (names []string) {
 
 	pods := &corev1.PodList{}
 	Expect(workload.Client.List(ctx, pods, client.MatchingFields{"spec.nodeName": string(h)})).To(Succeed())
+	for _, pod := range deletedPods.Range {
+		pods.Items = append(pods.Items, pod.(corev1.Pod))
+	}
+
 	for _, pod := range pods.Items {
 		isSkipped := metav1.GetControllerOf(&pod) != nil || metav1.HasLabel(pod.ObjectMeta, skippedLabel)
-		if pod.Status.Phase == corev1.PodRunning && !isSkipped {
+		if pod.Spec.NodeName == string(h) && pod.Status.Phase == corev1.PodRunning && !isSkipped {
 			names = append(names, pod.Namespace+"/"+pod.Name)
 		}
 	}
-	return names
+	slices.Sort(names)
+	return slices.Compact(names)
 }

@@ -20,6 +20,7 @@ package drains_test
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -182,6 +183,40 @@ func (s shop) addWorkOfTheDay(day string) {
 	Expect(s.Status().Patch(ctx, &pod, client.RawPatch(types.MergePatchType, []byte(`{"status":{"phase":"Succeeded"}}`)))).To(Succeed())
 }
 
+// expectCleanStopOfASleepingDatabase adds a pool that sleeps at 0, and whose Node runs a database with an attached volume.
+func (s shop) expectCleanStopOfASleepingDatabase() {
+	GinkgoHelper()
+	const name, timeout = "ledger", 10 * time.Second
+	md := expectations.Create(ctx, env.Client, environment.MachineDeployment(shopCluster, name, "web", 1))
+	pool := expectations.Create(ctx, env.Client, environment.ScheduledPool(shopCluster, name, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Inside.Replicas, sp.Spec.NodeDrainTimeout = md.Spec.Replicas, timeout.String()
+	}))
+	node := slices.Collect(maps.Keys(expectations.WaitForMachines(ctx, env.Client, md, 1)))[0]
+
+	template := podTemplate(name, requiring(onNodes(corev1.NodeSelectorOpIn, node)))
+	s.create(&appsv1.StatefulSet{ObjectMeta: inShop(name), Spec: appsv1.StatefulSetSpec{Selector: selectorOf(name), Template: template}}, budget(name, 0))
+	Eventually(expectations.Get(ctx, s, budget(name, 0))).Should(HaveField("Status.CurrentHealthy", int32(1)))
+	database := s.running(name)(Default)[0].UID
+	expectations.SetVolumes(ctx, s, node, corev1.AttachedVolume{Name: name})
+
+	var gracePeriod atomic.Int64 // It is set if the containers have exited before the kubelet removes the Pod.
+	detach := client.RawPatch(types.MergePatchType, []byte(`{"status":{"volumesAttached":null}}`))
+	s.watch(&corev1.PodList{}, func(o client.Object) {
+		pod := o.(*corev1.Pod)
+		if pod.UID == database && pod.Status.Phase == corev1.PodSucceeded && gracePeriod.CompareAndSwap(0, *pod.DeletionGracePeriodSeconds) {
+			_ = s.Status().Patch(ctx, expectations.NewNode(node), detach) // After an error, the host stays and the spec fails.
+		}
+	})
+
+	expectations.Create(ctx, env.Client, environment.Override(pool, v1alpha1.OverrideStopped, now.Now().Add(time.Hour)))
+	Eventually(s.nodes(true)).Should(ContainElement(node))
+	Eventually(expectations.Gone(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: host(node).key()})).WithTimeout(timeout + 2*time.Minute).Should(BeTrue())
+	Expect(gracePeriod.Load()).To(BeEquivalentTo(corev1.DefaultTerminationGracePeriodSeconds))
+	Eventually(expectations.Get(ctx, env.Client, pool)).Should(HaveField("Status.Verdict", And(
+		HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", v1alpha1.DrainTimedOutReason),
+		HaveField("Message", ContainSubstring("Still running (1): default/ledger-0.")))))
+}
+
 // startPods reports each bound Pod as Ready, as a kubelet would.
 func (s shop) startPods() {
 	GinkgoHelper()
@@ -298,4 +333,7 @@ var _ = It("An ordinary Cluster gets all its Nodes in each window, and loses no 
 		Expect(s.running("database")(Default)).To(ConsistOf(HaveField("UID", database)))
 	}
 	Expect(hasBrokenBudget.Load()).To(BeFalse())
+
+	By("putting a pool to sleep that needs a timeout for its database")
+	s.expectCleanStopOfASleepingDatabase()
 })

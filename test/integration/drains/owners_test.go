@@ -274,6 +274,21 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 			HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("default/"+database.Name)))))
 	})
 
+	It("names a Pod that its timeout has cost, although the window then opens", func() {
+		o := running("reopened-late")
+		database := o.protect()
+		o.attachVolume()
+		override := environment.Override(o.owner, v1alpha1.OverrideStopped, now.Now().Add(time.Hour))
+		override.Spec.NodeDrainTimeout = "2s"
+		expectations.Create(ctx, env.Client, override)
+		Eventually(expectations.Gone(ctx, workload.Client, database)).Should(BeTrue())
+
+		expectations.Delete(ctx, env.Client, override)
+		Eventually(o.isCordoned).Should(BeFalse())
+		Eventually(warningsAbout(o.owner)).Should(ContainElement(HaveField("Message", ContainSubstring("Still running (1): default/"+database.Name))))
+		expectations.SetVolumes(ctx, workload.Client, string(o.host))
+	})
+
 	It("does not block the deletion of its Cluster", func() {
 		kubeconfig, err := env.Management.Kubeconfig(workload.Config())
 		Expect(err).NotTo(HaveOccurred())

@@ -239,6 +239,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		}
 
 		By("closing the window")
+		recordDeletedPods()
 		now.Jump(end)
 		forEachHost(func(c closing, _ string, h host) {
 			if c.duringVolumeWait != nil {
