@@ -48,11 +48,7 @@ func createClaim(name string) podChange {
 		Spec:       corev1.PersistentVolumeClaimSpec{VolumeName: name, AccessModes: readWrite, Resources: corev1.VolumeResourceRequirements{Requests: size}},
 	})
 
-	return func(spec *corev1.PodSpec) {
-		claim := &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}
-		spec.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: claim}}}
-		spec.Containers[0].VolumeMounts = []corev1.VolumeMount{{Name: "data", MountPath: "/data"}}
-	}
+	return mounts(corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}})
 }
 
 func volumeAttachments(g Gomega) []storagev1.VolumeAttachment {

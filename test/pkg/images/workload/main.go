@@ -36,14 +36,15 @@ func main() {
 	listen := flag.String("listen", ":8080", "address to serve HTTP on")
 	runTime := flag.Duration("for", 0, "exit successfully after this duration; 0 means never")
 	shutdownDelay := flag.Duration("linger", 0, "delay between SIGTERM and exit")
+	farewell := flag.String("farewell", "", "file to create at SIGTERM")
 	flag.Parse()
-	if err := run(*listen, *runTime, *shutdownDelay); err != nil {
+	if err := run(*listen, *runTime, *shutdownDelay, *farewell); err != nil {
 		fmt.Fprintln(os.Stderr, "workload:", err)
 		os.Exit(1)
 	}
 }
 
-func run(listen string, runTime, shutdownDelay time.Duration) error {
+func run(listen string, runTime, shutdownDelay time.Duration, farewell string) error {
 	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM, syscall.SIGINT)
 	defer stop()
 	server := &http.Server{Addr: listen, Handler: handler(os.Exit), ReadHeaderTimeout: 5 * time.Second}
@@ -62,6 +63,11 @@ func run(listen string, runTime, shutdownDelay time.Duration) error {
 		logLine("run time elapsed")
 	case <-ctx.Done():
 		logLine("received SIGTERM", "linger", shutdownDelay.String())
+		if farewell != "" {
+			if err := os.WriteFile(farewell, nil, 0o600); err != nil {
+				return err
+			}
+		}
 		time.Sleep(shutdownDelay)
 		logLine("exiting")
 	}

@@ -51,7 +51,7 @@ func TestHandlerConnectsAndExits(t *testing.T) {
 func TestRunExitsAfterItsRunTime(t *testing.T) {
 	g := NewWithT(t)
 	began := time.Now()
-	g.Expect(run("127.0.0.1:0", 50*time.Millisecond, 0)).To(Succeed())
+	g.Expect(run("127.0.0.1:0", 50*time.Millisecond, 0, "")).To(Succeed())
 	g.Expect(time.Since(began)).To(BeNumerically(">=", 50*time.Millisecond))
-	g.Expect(run("no address", 0, 0)).NotTo(Succeed())
+	g.Expect(run("no address", 0, 0, "")).NotTo(Succeed())
 }
