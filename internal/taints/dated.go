@@ -32,8 +32,7 @@ type Dated struct {
 	Since time.Time `json:"since,omitzero"`
 }
 
-// datedList wraps the list in an object, which v0.1.16 reads as an empty list. After a rollback, that release would
-// otherwise evict the Pods that could lose something.
+// datedList is the stored format of a list.
 type datedList struct {
 	Taints []Dated `json:"taints"`
 }

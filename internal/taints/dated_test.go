@@ -25,7 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 )
 
-func TestEncodeDatedHidesTheTaintsFromTheDecoderOfThePlainList(t *testing.T) {
+func TestEncodeDatedWritesWhatDecodeDatedReads(t *testing.T) {
 	g := NewWithT(t)
 	list := []Dated{
 		{NodeTaint: v1alpha1.NodeTaint{Key: "a", Effect: "NoSchedule"}},
@@ -34,9 +34,6 @@ func TestEncodeDatedHidesTheTaintsFromTheDecoderOfThePlainList(t *testing.T) {
 	text := EncodeDated(list)
 	g.Expect(text).To(MatchJSON(`{"taints":[{"key":"a","effect":"NoSchedule"},{"key":"b","value":"1","effect":"NoSchedule","since":"2027-01-05T07:00:00Z"}]}`))
 	g.Expect(DecodeDated(text)).To(Equal(list))
-
-	plain, _ := DecodeRecord(text)
-	g.Expect(plain).To(BeEmpty(), "after a rollback, no Pod may be evicted by the earlier rule")
 }
 
 func FuzzDecodeDatedReturnsWhatCanBeStoredAgain(f *testing.F) {

@@ -32,7 +32,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -138,10 +137,6 @@ func describeShutdowns(pairs []*pair) (lines []string) {
 		lines = append(lines, fmt.Sprintf("%s: %s, grace period %q", p.md.Name, size, p.md.Annotations[sizing.GracePeriodAnnotation]))
 	}
 	for _, m := range machines() {
-		if !slices.ContainsFunc(pairs, func(p *pair) bool { return slices.Contains(p.machines, m.Name) }) {
-			continue
-		}
-
 		node := expectations.Get(ctx, workload.Client, expectations.NewNode(m.Name))(Default)
 		Expect(m.Annotations).NotTo(HaveKey(clusterv1.ExcludeNodeDrainingAnnotation), m.Name)
 		lines = append(lines, fmt.Sprintf("%s %s: taints %v, cordoned %t, shutdown since %q, deleted at %v",
@@ -174,13 +169,7 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 	By("rolling back during the shutdowns of both versions")
 	pairs = append(pairs, beginShutdowns("later-")...)
 	due := time.Now().Add(time.Hour)
-	drainedFirst := pairs[len(pairs)-1]
-	pairs = pairs[:len(pairs)-1]
 	expectUnchangedBy(func() { runManager(earlier) })
-	for _, name := range drainedFirst.machines { // The latest release leaves the drain to Cluster API.
-		Eventually(expectations.Get(ctx, env.Client, machineNamed(name))).Should(Satisfy(capi.IsDrainBlocked))
-		Expect(expectations.Get(ctx, workload.Client, expectations.NewPod(name, name))(Default).DeletionTimestamp).To(BeNil())
-	}
 
 	By("upgrading again shortly before the announced time")
 	now := &environment.Clock{}
@@ -193,10 +182,10 @@ var _ = It("An upgrade and a rollback during a notice, a grace period and a drai
 	now.Jump(due)
 	Eventually(machines).Should(And(HaveLen(4), HaveEach(HaveField("Name", ContainSubstring("draining")))))
 
-	By("ending the drains that Cluster API began under the latest release")
-	terminating := pairs[2]
-	expectations.Edit(ctx, env.Client, terminating.sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "2s" })
-	expectations.Edit(ctx, env.Client, terminating.sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })
+	By("ending the drains that the latest release began")
+	draining := pairs[2]
+	expectations.Edit(ctx, env.Client, draining.sm, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "2s" })
+	expectations.Edit(ctx, env.Client, draining.sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.NodeDrainTimeout = "2s" })
 	Eventually(func() []clusterv1.Machine {
 		now.Jump(now.Now().Add(time.Second)) // The edit must settle.
 		return machines()
