@@ -78,22 +78,24 @@ func TestCreateNextAdoptsARestoredHostOfThePreviousKind(t *testing.T) {
 }
 
 func TestGetsAutomaticHoldOnlyWithInitialTaintsAndWithoutAHoldOnRequest(t *testing.T) {
+	tainted := initial.Declaration{Taints: []v1alpha1.NodeTaint{{Key: "team", Effect: "NoSchedule"}}}
 	for name, row := range map[string]struct {
-		change    func(*state.Snapshot)
-		hasNotice bool
-		want      bool
+		change   func(*state.Snapshot)
+		declared initial.Declaration
+		want     bool
 	}{
-		"nothing keeps Pods off": {func(*state.Snapshot) {}, false, false},
-		"something does":         {func(*state.Snapshot) {}, true, true},
-		"holdUntilTainted":       {func(s *state.Snapshot) { s.ScheduledMachine.Spec.HoldUntilTainted = true }, true, false},
+		"nothing keeps Pods off": {func(*state.Snapshot) {}, initial.Declaration{}, false},
+		"only a notice does":     {func(*state.Snapshot) {}, initial.Declaration{HasNotice: true}, false},
+		"a taint does":           {func(*state.Snapshot) {}, tainted, true},
+		"holdUntilTainted":       {func(s *state.Snapshot) { s.ScheduledMachine.Spec.HoldUntilTainted = true }, tainted, false},
 		"the pool's pending taint": {func(s *state.Snapshot) {
 			s.FromPool.Copied.Taints = []clusterv1.MachineTaint{{Key: v1alpha1.PendingTaint}}
-		}, true, false},
+		}, tainted, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a := actorWith()
 			a.RecordInitialTaints = func(_ context.Context, _ *v1alpha1.ScheduledMachine, _ *clusterv1.Cluster, machine *clusterv1.Machine) {
-				initial.Declaration{HasNotice: row.hasNotice}.RecordIn(machine.Annotations, Noon)
+				row.declared.RecordIn(machine.Annotations, Noon)
 			}
 			NewWithT(t).Expect(a.getsAutomaticHold(t.Context(), NewSnapshot(schedule.On, row.change))).To(Equal(row.want))
 		})
