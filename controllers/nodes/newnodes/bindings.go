@@ -30,6 +30,7 @@ import (
 
 // watchBindings triggers a reconcile with new reads as soon as a waiting Pod on the host network is bound. That Pod can make
 // an open Node Ready. The watch ends after some seconds, and the next poll of an open Node starts another one.
+// It starts in the background, because an API server can first wait for seconds until its cache is current.
 func (r *Reconciler) watchBindings(ctx context.Context, cluster client.ObjectKey, state *clusterState) {
 	live, _ := r.Nodes.Clusters.GetUncachedClient(ctx, cluster) // Without a connection, the write of the Node fails too.
 	watcher, canWatch := live.(client.WithWatch)
@@ -37,17 +38,16 @@ func (r *Reconciler) watchBindings(ctx context.Context, cluster client.ObjectKey
 		return
 	}
 
-	waiting := client.MatchingFields{"spec.nodeName": "", "spec.hostNetwork": "true"}
-	briefly := &client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: new(int64(workload.RequestTimeout.Seconds()))}}
-	changes, err := watcher.Watch(context.WithoutCancel(ctx), &corev1.PodList{}, waiting, briefly)
-	if err != nil {
-		ctrl.LoggerFrom(ctx).V(1).Info("Failed to watch the waiting Pods; will poll them", "error", err.Error())
-		state.isWatching.Store(false)
-		return
-	}
-
 	go func() {
 		defer state.isWatching.Store(false)
+		waiting := client.MatchingFields{"spec.nodeName": "", "spec.hostNetwork": "true"}
+		briefly := &client.ListOptions{Raw: &metav1.ListOptions{TimeoutSeconds: new(int64(workload.RequestTimeout.Seconds()))}}
+		changes, err := watcher.Watch(context.WithoutCancel(ctx), &corev1.PodList{}, waiting, briefly)
+		if err != nil {
+			ctrl.LoggerFrom(ctx).V(1).Info("Failed to watch the waiting Pods; will poll them", "error", err.Error())
+			return
+		}
+
 		for change := range changes.ResultChan() {
 			if change.Type == watch.Deleted { // The Pod no longer matches the selector.
 				state.hasBinding.Store(true)

@@ -64,6 +64,8 @@ type fixture struct {
 	// bindings passes events to a watch of Pods, and enqueued receives the reconciles that they cause.
 	bindings *watch.FakeWatcher
 	enqueued chan ctrl.Request
+	// watchDelay is how long the API server needs to start that watch.
+	watchDelay time.Duration
 }
 
 func (f *fixture) Runs(context.Context, *clusterv1.Cluster) (bool, error) {
@@ -104,6 +106,7 @@ func (f *fixture) restartManager() {
 }
 
 func (f *fixture) watch(context.Context, client.WithWatch, client.ObjectList, ...client.ListOption) (watch.Interface, error) {
+	<-time.After(f.watchDelay)
 	return f.bindings, nil
 }
 

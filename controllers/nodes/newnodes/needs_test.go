@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	. "github.com/onsi/gomega"
@@ -172,6 +173,23 @@ func TestReconcileKeepsANodeOpenForADaemonSetExactlyUntilItsPodIsBound(t *testin
 	go f.bindings.Delete(&corev1.Pod{})
 	f.Eventually(f.enqueued, time.Minute).Should(Receive(Equal(ctrl.Request{NamespacedName: clusterKey})))
 	f.Expect(f.stateAfter(0)).To(Equal("held"))
+}
+
+func TestReconcileOpensANodeWithoutWaitingForTheWatchOfBindings(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture(t)
+		f.watchDelay = 3 * time.Second
+		f.addMachine("a")
+		f.register("a")
+		f.addDaemonSet(client.ObjectKey{Namespace: "net", Name: "cni"}, tolerating(corev1.TaintNodeNotReady))
+
+		began := time.Now()
+		f.Expect(f.stateAfter(0)).To(Equal("open for DaemonSet net/cni"))
+		f.Expect(time.Since(began)).To(BeZero())
+
+		f.bindings.Delete(&corev1.Pod{})
+		f.Expect(<-f.enqueued).To(Equal(ctrl.Request{NamespacedName: clusterKey}))
+	})
 }
 
 func TestReconcileOpensANodeOnlyBrieflyForADaemonSetThatIsStuck(t *testing.T) {
