@@ -103,13 +103,13 @@ func (c Clusters) Do(ctx context.Context, cluster client.ObjectKey, do func(clie
 	if err != nil {
 		return fmt.Errorf("connecting to Cluster %s: %w", cluster.Name, err)
 	}
-	if err := do(live); !apierrors.IsUnauthorized(err) {
+	if err := do(limitRequests(ctx, live)); !apierrors.IsUnauthorized(err) {
 		return err
 	}
 	if live, err = c.Connect(ctx, cluster); err != nil {
 		return err
 	}
-	return do(live)
+	return do(limitRequests(ctx, live))
 }
 
 // Connect creates a client from the current content of the kubeconfig Secret, without using the shared connection.
@@ -120,7 +120,7 @@ func (c Clusters) Connect(ctx context.Context, cluster client.ObjectKey) (client
 	}
 	cfg.UserAgent = version.UserAgent(c.Controller)
 	cfg.Timeout = connections.RequestTimeout
-	return client.New(cfg, client.Options{Scheme: c.Scheme})
+	return client.NewWithWatch(cfg, client.Options{Scheme: c.Scheme})
 }
 
 // LoadKubeconfig builds a client configuration from the kubeconfig Secret. Its errors never include credentials.

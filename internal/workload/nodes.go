@@ -44,14 +44,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
 )
 
-const (
-	// RequestTimeout limits the total time of one operation on a workload cluster.
-	RequestTimeout = 5 * time.Second
-	// limiterRetry is the requeue delay for a reconcile that hit the per-cluster concurrency limit. Normally,
-	// each reconcile that finishes requeues one waiting reconcile. This delay is a fallback in case that chain
-	// breaks, for example because the requeued object was deleted.
-	limiterRetry = 5 * time.Second
-)
+// limiterRetry is the requeue delay for a reconcile that hit the per-cluster concurrency limit. Normally,
+// each reconcile that finishes requeues one waiting reconcile. This delay is a fallback in case that chain
+// breaks, for example because the requeued object was deleted.
+const limiterRetry = 5 * time.Second
 
 // Nodes lets one controller watch and change the Nodes of workload clusters. An unreachable cluster cannot occupy
 // all of the controller's workers.
@@ -92,7 +88,7 @@ func (n *Nodes) Source(workers int) source.Source {
 	return n.limiter.source()
 }
 
-// Do runs an operation with a timeout, if the cluster is reachable and the concurrency limit allows it. req is
+// Do runs an operation [WithRequestTimeout], if the cluster is reachable and the concurrency limit allows it. req is
 // the request that the controller is reconciling.
 func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
 	result, isReachable := n.checkConnection(ctx, cluster)
@@ -130,9 +126,7 @@ func (n *Nodes) DoAtOnce(ctx context.Context, _ reconcile.Request, cluster *clus
 }
 
 func (n *Nodes) run(ctx context.Context, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
-	limited, cancel := context.WithTimeout(ctx, RequestTimeout)
-	defer cancel()
-	return n.resultOf(ctx, cluster, operation(limited))
+	return n.resultOf(ctx, cluster, operation(WithRequestTimeout(ctx)))
 }
 
 // checkConnection reports whether requests may be sent to a cluster. If not, the result has the cause.

@@ -20,6 +20,8 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -28,6 +30,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -61,6 +64,43 @@ func TestDoClassifiesErrorsAndSkipsAClusterAfterATimeout(t *testing.T) {
 			g.Expect(do(nil)).To(Equal(row.next))
 		})
 	}
+}
+
+// Each request takes 60% of the timeout, so no two would fit into one. The first list gets no answer at all.
+func TestDoGivesEachRequestItsOwnTimeout(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		g, node := NewWithT(t), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}
+		answerAfter := func(ctx context.Context, delay time.Duration) error {
+			select {
+			case <-ctx.Done():
+				return ctx.Err()
+			case <-time.After(delay):
+				return nil
+			}
+		}
+		const slow = workload.RequestTimeout * 6 / 10
+		n := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, fake.NewClientBuilder().WithInterceptorFuncs(interceptor.Funcs{
+			List: func(ctx context.Context, _ client.WithWatch, _ client.ObjectList, _ ...client.ListOption) error {
+				return answerAfter(ctx, time.Hour)
+			},
+			Get: func(ctx context.Context, _ client.WithWatch, _ client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
+				return answerAfter(ctx, slow)
+			},
+			Patch: func(ctx context.Context, _ client.WithWatch, _ client.Object, _ client.Patch, _ ...client.PatchOption) error {
+				return answerAfter(ctx, slow)
+			},
+		}).Build())
+
+		result := n.DoLive(t.Context(), reconcile.Request{}, &clusterv1.Cluster{}, func(ctx context.Context, live client.Client) error {
+			began := time.Now()
+			g.Expect(live.List(ctx, &corev1.PodList{})).To(MatchError(context.DeadlineExceeded))
+			g.Expect(time.Since(began)).To(Equal(workload.RequestTimeout))
+
+			key := client.ObjectKeyFromObject(node)
+			return errors.Join(live.Get(ctx, key, node), live.Get(ctx, key, node), live.Patch(ctx, node, client.Merge))
+		})
+		g.Expect(result.Outcome).To(Equal(workload.Done))
+	})
 }
 
 func TestDoBlamesNoFirewallUntilTheControlPlaneIsInitialized(t *testing.T) {

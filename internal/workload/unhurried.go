@@ -24,7 +24,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
-// DoUnhurried is like [Nodes.Do] without a timeout for the whole operation. Only the connection limits each request, as in
+// DoUnhurried is like [Nodes.Do] without [RequestTimeout]. Only the connection limits each request, as in
 // Cluster API. It is for work that must also succeed on a slow API server.
 func (n *Nodes) DoUnhurried(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
 	result, isReachable := n.checkConnection(ctx, cluster)

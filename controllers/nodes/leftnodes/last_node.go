@@ -70,8 +70,7 @@ func (c Closer) DeletePredecessorNodes(ctx context.Context, sm *v1alpha1.Schedul
 	c.Nodes.Clusters.AwaitConnection(ctx, cluster)                        // This can be the first use of the Cluster.
 	linked, _ := c.Nodes.Clusters.LookupNodes(cluster, []string{sm.Name}) // An unreadable cluster must not block the Machine.
 
-	ctx, cancel := context.WithTimeout(ctx, workload.RequestTimeout)
-	defer cancel()
+	ctx = workload.WithRequestTimeout(ctx)
 	for i := range linked {
 		if !isOrphanCandidate(&linked[i], sm) {
 			continue

@@ -37,7 +37,7 @@ import (
 )
 
 const (
-	// webhookTimeout limits a dry run. A webhook that hangs would otherwise use up the time for all requests about a Node.
+	// webhookTimeout limits a dry run. A webhook that hangs would otherwise delay the steps of all starting Nodes.
 	webhookTimeout = 2 * time.Second
 	// maxAdmission is the longest timeout of a webhook, plus the time to create and bind the Pod.
 	maxAdmission = 35 * time.Second

@@ -19,9 +19,11 @@ limitations under the License.
 package newnodes_test
 
 import (
+	"context"
 	"net"
 	"slices"
 	"strings"
+	"time"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -123,8 +125,8 @@ func addWebhook(inNamespace, resource string, change func(*admissionv1.Validatin
 	})
 }
 
-// hangingAndFailingOpen makes a webhook accept connections, but never answer. Gatekeeper's default timeout is 3 seconds.
-func hangingAndFailingOpen(seconds int32) func(*admissionv1.ValidatingWebhook) {
+// hanging makes a webhook accept connections, but never answer. Gatekeeper's default timeout is 3 seconds.
+func hanging(seconds int32, policy admissionv1.FailurePolicyType) func(*admissionv1.ValidatingWebhook) {
 	GinkgoHelper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	Expect(err).NotTo(HaveOccurred())
@@ -132,7 +134,7 @@ func hangingAndFailingOpen(seconds int32) func(*admissionv1.ValidatingWebhook) {
 
 	return func(w *admissionv1.ValidatingWebhook) {
 		w.ClientConfig.URL = new("https://" + listener.Addr().String())
-		w.FailurePolicy = new(admissionv1.Ignore)
+		w.FailurePolicy = &policy
 		w.TimeoutSeconds = &seconds
 	}
 }
@@ -197,7 +199,7 @@ var _ = DescribeTableSubtree("A Cluster that wakes from zero Nodes", func(instal
 	It("stays closed while a webhook hangs that rejects nothing", func() {
 		createDeployment("app", 4)
 		bindings := watchBindings("app")
-		addWebhook(waitedFor.daemonSet.Namespace, "pods", hangingAndFailingOpen(3))
+		addWebhook(waitedFor.daemonSet.Namespace, "pods", hanging(3, admissionv1.Ignore))
 		sm := createHost()
 		Eventually(taintsOf(sm.Name)).Should(ConsistOf(waitedFor.taint()))
 
@@ -223,6 +225,24 @@ var _ = DescribeTableSubtree("A Cluster that wakes from zero Nodes", func(instal
 	Entry("behind a NodeGate", installGate),
 	Entry("behind Aether", installAether),
 )
+
+var _ = It("A Cluster behind a NodeGate wakes although a webhook hangs that must admit the agent's Pod", func() {
+	waitedFor := installGate()
+	createDeployment("webhook", 1)
+	addWebhook(namespace, "pods", hanging(10, admissionv1.Fail))
+	Eventually(func() error {
+		briefly, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		probe := expectations.NewPod("probe", "")
+		probe.Namespace = namespace
+		return workload.Client.Create(briefly, probe, client.DryRunAll)
+	}).Should(MatchError(context.DeadlineExceeded))
+
+	sm := createHost()
+	Eventually(taintsOf(sm.Name)).Should(ConsistOf(waitedFor.taint()))
+	setReady(sm.Name, true)
+	Eventually(pods("webhook")).Should(allOn(sm.Name))
+})
 
 var _ = It("A Node without a Machine gets Aether's taint at once, and needs no manager after that", func() {
 	aether := installAether()

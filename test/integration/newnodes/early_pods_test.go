@@ -146,7 +146,7 @@ var _ = Describe("Pods that reach a new Node before its taints", func() {
 		createDeployment("a-slow", 1)
 		createDeployment("wrong", 4)
 		addWebhook(namespace, "pods/eviction", func(w *admissionv1.ValidatingWebhook) {
-			hangingAndFailingOpen(10)(w)
+			hanging(10, admissionv1.Ignore)(w)
 			w.MatchConditions = []admissionv1.MatchCondition{{Name: "slow", Expression: "request.name.startsWith('a-slow')"}}
 		})
 		sm := joinWhileStopped([]string{"a-slow", "wrong"}, func(string) {})
