@@ -427,3 +427,19 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
 	g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the state of the drain")
 }
+
+// The Cluster has a control plane. The release drains the only Node of the pool first, and a disruption budget refuses an eviction.
+func TestReconcilerKeepsASurplusHostWhoseDrainAReleaseFoundRefused(t *testing.T) {
+	g := NewWithT(t)
+	machine := readStored(t, "v0.1.17/draining-machine", &clusterv1.Machine{})
+	g.Expect(scaledown.ShutdownOf(machine)).To(And(HaveField("Stage", scaledown.Draining), HaveField("Attempt.IsRefused", true)))
+	s := loadPool(t, "v0.1.17/draining", machine)
+	s.blocksDrains = true
+	stored := maps.Clone(s.pool.Annotations)
+
+	started := scaledown.CurrentDrain(machine).Started
+	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
+	g.Expect(s.sizeAt(started.Add(time.Minute))).To(Equal("1"), "an upgrade must not delete the host with its Pod")
+	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
+	g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the state of the drain")
+}

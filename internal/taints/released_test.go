@@ -20,6 +20,7 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
@@ -71,4 +72,20 @@ func TestIsHeldAutomaticallyRecognizesTheHoldOfARelease(t *testing.T) {
 	g.Expect(IsHeldAutomatically(node)).To(BeTrue(), "after an upgrade, the Node could stay held")
 	g.Expect(IsHeldOnRequest(node)).To(BeFalse())
 	g.Expect(node.Spec.Taints).To(ContainElement(AutomaticHold()), "a rollback must recognize the hold")
+}
+
+// The running Node got two taints, one after the other. The release has restored the second, after a Pod had overtaken it.
+func TestDecodeDatedReadsTheNodeOfARelease(t *testing.T) {
+	g, node := NewWithT(t), &corev1.Node{}
+	data, err := os.ReadFile("../../hack/compatibility/released/stored/v0.1.17/late-node.yaml")
+	g.Expect(err).NotTo(HaveOccurred())
+	g.Expect(yaml.UnmarshalStrict(data, node)).To(Succeed())
+
+	team := Dated{NodeTaint: v1alpha1.NodeTaint{Key: "team", Value: "ci", Effect: "NoSchedule"}, Since: time.Date(2027, 1, 9, 17, 45, 6, 0, time.UTC)}
+	gpu := Dated{NodeTaint: v1alpha1.NodeTaint{Key: "gpu", Value: "true", Effect: "NoSchedule"}, Since: team.Since.Add(3 * time.Second)}
+	for annotation, want := range map[string][]Dated{v1alpha1.TaintsSinceAnnotation: {gpu, team}, v1alpha1.LateTaintsAnnotation: {gpu}} {
+		stored := node.Annotations[annotation]
+		g.Expect(DecodeDated(stored)).To(Equal(want), "after an upgrade, the Pods from before a taint could be evicted")
+		g.Expect(EncodeDated(want)).To(Equal(stored), "a rollback needs this annotation")
+	}
 }

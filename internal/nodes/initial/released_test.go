@@ -51,3 +51,20 @@ func TestRecordedOnReadsTheMachineAndThePoolOfARelease(t *testing.T) {
 		})
 	}
 }
+
+// The pool got the taint team at 17:45:06, and the taint gpu three seconds later.
+func TestRecordedOnReadsTheTimeOfEachTaintOfARelease(t *testing.T) {
+	g, pool := NewWithT(t), &metav1.PartialObjectMetadata{}
+	data, err := os.ReadFile("../../../hack/compatibility/released/stored/v0.1.17/draining-pool.yaml")
+	g.Expect(errors.Join(err, yaml.Unmarshal(data, pool))).To(Succeed())
+
+	declared := []v1alpha1.NodeTaint{{Key: "gpu", Value: "true", Effect: "NoSchedule"}, {Key: "team", Value: "ci", Effect: "NoSchedule"}}
+	joinedBetween := &corev1.Node{ObjectMeta: metav1.ObjectMeta{CreationTimestamp: metav1.Date(2027, 1, 9, 17, 45, 7, 0, time.UTC)}}
+	record := RecordedOn(pool)
+	g.Expect(record.Predates(joinedBetween, declared[0])).To(BeFalse(), "after an upgrade, a running Node would lose its Pods")
+	g.Expect(record.Predates(joinedBetween, declared[1])).To(BeTrue(), "after an upgrade, a new Node would count as a running one")
+
+	rewritten := maps.Clone(pool.Annotations)
+	Declaration{Taints: declared}.RecordIn(rewritten, record.Since.Add(time.Hour))
+	g.Expect(rewritten).To(Equal(pool.Annotations), "a rollback needs this annotation")
+}
