@@ -269,10 +269,21 @@ func (c *contender) awaitNode() {
 	Eventually(expectations.Condition(ctx, env.Client, c.host.machine(Default), clusterv1.MachineReadyCondition)).Should(HavePrefix("True/"))
 }
 
+func (c *contender) isPlain() bool { return c.owner == client.Object(c.pool) }
+
+// state is like host.state. It also shows if the manager has given its drain away, which could then not be cancelled.
+func (c *contender) state(g Gomega) string {
+	state := c.host.state(g)
+	if !c.isPlain() && strings.HasPrefix(state, "host runs") && c.host.machine(g).DeletionTimestamp != nil {
+		return state + ", under Cluster API's drain"
+	}
+	return state
+}
+
 func (c *contender) close() {
 	GinkgoHelper()
-	if md, isPlain := c.owner.(*clusterv1.MachineDeployment); isPlain {
-		expectations.Edit(ctx, env.Client, md, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(0)) })
+	if c.isPlain() {
+		expectations.Edit(ctx, env.Client, c.pool, func(md *clusterv1.MachineDeployment) { md.Spec.Replicas = new(int32(0)) })
 		return
 	}
 
@@ -362,7 +373,7 @@ var _ = It("The drains of a host and of a pool treat each input as Cluster API's
 	}
 	unexpected := func(g Gomega) (failures []string) {
 		for _, c := range contenders {
-			if state := c.host.state(g); state != c.reaches {
+			if state := c.state(g); state != c.reaches {
 				failures = append(failures, fmt.Sprintf("%s: got %q, want %q", c.host, state, c.reaches))
 			}
 		}
@@ -373,10 +384,6 @@ var _ = It("The drains of a host and of a pool treat each input as Cluster API's
 
 	By("ending their waits")
 	for _, c := range contenders {
-		_, isPlain := c.owner.(*clusterv1.MachineDeployment)
-		if !isPlain && strings.HasPrefix(c.reaches, "host runs") {
-			Expect(c.host.machine(Default).DeletionTimestamp).To(BeNil(), "the drain of %s can still be cancelled", c.host)
-		}
 		if c.release != nil {
 			c.release(c.host)
 		}
