@@ -105,9 +105,15 @@ type timeline struct {
 // heartbeatInterval is the longest time that the demo runs without printing anything.
 const heartbeatInterval = 8 * time.Second
 
+// printf prints a message about a step, and restarts the heartbeat.
 func (t *timeline) printf(format string, args ...any) {
-	fmt.Fprintf(t.out, "%7.1fs  %s\n", time.Since(t.start).Seconds(), fmt.Sprintf(format, args...))
+	t.note(fmt.Sprintf(format, args...))
 	t.heartbeat.Reset(heartbeatInterval)
+}
+
+// note prints a message without restarting the heartbeat, which is off while the demo waits for Ctrl-C.
+func (t *timeline) note(message string) {
+	fmt.Fprintf(t.out, "%7.1fs  %s\n", time.Since(t.start).Seconds(), message)
 }
 
 // heading prints the title of a step.
@@ -163,20 +169,18 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 		return err
 	}
 	defer func() { _ = ports.Release(metrics) }() // The reservation also ends with the process.
-	managerExited := make(chan error, 1)
-	clock := &environment.Clock{}
-	if _, err := e.StartManager(environment.ManagerOptions{
-		Clock: clock, PoolSettlingTime: sizing.DefaultSettlingTime, MetricsAddress: metrics.Address(), LeaderElection: true,
-		OnUnexpectedExit: func(err error) { managerExited <- err },
-	}); err != nil {
-		return err
-	}
 	kubectl := bin.Path(binaries.Kubectl)
 	s := &scenario{
-		timeline: t, backend: backend, env: e, workload: w, clock: clock, log: log, managerExited: managerExited, takeOver: policyErr == nil,
+		timeline: t, backend: backend, env: e, workload: w, clock: &environment.Clock{}, log: log, managerExited: make(chan error, 1), takeOver: policyErr == nil,
 		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl), metricsURL: "http://" + metrics.Address() + "/metrics",
 	}
 	if err := s.writeKubeconfigs(); err != nil {
+		return err
+	}
+	if _, err := e.StartManager(environment.ManagerOptions{
+		Clock: s.clock, PoolSettlingTime: sizing.DefaultSettlingTime, MetricsAddress: metrics.Address(), LeaderElection: true,
+		OnUnexpectedExit: func(err error) bool { return s.handleManagerExit(ctx, err) },
+	}); err != nil {
 		return err
 	}
 	if err := s.run(ctx); err != nil {

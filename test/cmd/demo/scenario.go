@@ -45,10 +45,10 @@ type scenario struct {
 	// kubectl is the location of the kubectl binary. path is a PATH value that finds kubectl and the plugin.
 	kubectl, path string
 	// clock is the manager's clock, and log is its log. managerExited receives the error if the
-	// manager exits unexpectedly.
+	// manager exits and is not restarted.
 	clock         *environment.Clock
 	log           *controllerLog
-	managerExited <-chan error
+	managerExited chan error
 	// metricsURL is the address of the manager's metrics.
 	metricsURL string
 	// management and cluster are the kubeconfig files of the management and workload cluster.

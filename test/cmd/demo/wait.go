@@ -85,20 +85,35 @@ func (s *scenario) waitFor(ctx context.Context, what string, done func() (bool, 
 	}
 }
 
+// handleManagerExit reports whether to restart the manager. It loses its Lease if the computer is busy or has slept. Any
+// other exit is a fault, which must fail the demo.
+func (s *scenario) handleManagerExit(ctx context.Context, err error) (restart bool) {
+	if !environment.IsLeaseLost(err) || s.isUninstalled(ctx) {
+		s.managerExited <- err
+		return false
+	}
+
+	s.note("the manager has lost its Lease, so the demo restarts it, as a Deployment would. It continues in about 30 seconds")
+	return true
+}
+
+// isUninstalled reports whether the user has uninstalled the provider.
+func (s *scenario) isUninstalled(ctx context.Context) bool {
+	crd, err := s.runKubectl(ctx, s.management, "get", "crd", "scheduledmachines."+v1alpha1.GroupVersion.Group, "--ignore-not-found")
+	return err == nil && len(crd) == 0
+}
+
 // waitForInterrupt keeps the clusters running. It fails if the manager exits, unless the user has uninstalled the provider.
 func (s *scenario) waitForInterrupt(ctx context.Context) error {
 	select {
 	case <-ctx.Done():
 		return nil
-	case exitErr := <-s.managerExited:
-		crd, err := s.runKubectl(ctx, s.management, "get", "crd", "scheduledmachines."+v1alpha1.GroupVersion.Group, "--ignore-not-found")
-		isUninstalled := err == nil && len(crd) == 0
-		if !isUninstalled {
-			return fmt.Errorf("the manager exited unexpectedly: %w", exitErr)
+	case err := <-s.managerExited:
+		if !s.isUninstalled(ctx) {
+			return fmt.Errorf("the manager exited unexpectedly: %w", err)
 		}
 	}
-	s.printf("the provider is uninstalled, so its manager has stopped. The clusters keep running until you press Ctrl-C")
-	s.heartbeat.Stop()
+	s.note("the provider is uninstalled, so its manager has stopped. The clusters keep running until you press Ctrl-C")
 	<-ctx.Done()
 	return nil
 }

@@ -20,12 +20,17 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
+	"net/http"
 	"os"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -34,10 +39,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/config"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers"
+	"github.com/5spot/cluster-api-addon-provider-5spot/exp/extension"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
 )
 
 // ManagerOptions configures the in-process manager.
@@ -48,12 +55,12 @@ type ManagerOptions struct {
 	// PoolSettlingTime defaults to zero, so that tests need not wait after they edit a schedule.
 	PoolSettlingTime time.Duration
 	// MetricsAddress is the host and port on which metrics are served without TLS. By default, they are not served.
-	// Only one manager in a process can set it.
 	MetricsAddress string
 	// LeaderElection enables leader election, with the same Lease as an installed manager.
 	LeaderElection bool
-	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly.
-	OnUnexpectedExit func(error)
+	// OnUnexpectedExit, if set, is called with the error when the manager exits unexpectedly. If it returns true, a new
+	// manager starts, as in a Deployment.
+	OnUnexpectedExit func(error) (restart bool)
 }
 
 // ShortSettlingTime is the pool settling time for suites that run in real time. It is not zero, so that those suites
@@ -69,11 +76,67 @@ const ManagerAgent = "5spot-in-process"
 // LeaseName is the name of the Lease that the leader holds.
 const LeaseName = "controller-leader-election-caap5spot"
 
+// IsLeaseLost reports whether a manager has exited because it lost its Lease. controller-runtime does not export that error.
+func IsLeaseLost(err error) bool {
+	return err != nil && strings.Contains(err.Error(), "leader election lost")
+}
+
 var managers atomic.Int64
 
 // StartManager runs this provider's manager in this process, with the RBAC permissions of a real installation.
 // stop waits for the manager to exit and is idempotent.
 func (e *Environment) StartManager(options ManagerOptions) (stop func() error, err error) {
+	extensionOptions, release, err := ExtensionOptions()
+	if err != nil {
+		return nil, fmt.Errorf("preparing the runtime extension: %w", err)
+	}
+	e.onStop(release)
+
+	ctx, cancel := context.WithCancel(e.ctx)
+	newManager := func() (run func() error, err error) { return e.newManager(ctx, options, extensionOptions) }
+	run, err := newManager()
+	if err != nil {
+		cancel()
+		return nil, err
+	}
+
+	ended := make(chan error, 1)
+	go func() {
+		err := run()
+		for ctx.Err() == nil && options.OnUnexpectedExit != nil && options.OnUnexpectedExit(err) {
+			err = restartManager(ctx, newManager)
+		}
+		ended <- err
+	}()
+	stop = sync.OnceValue(func() error {
+		cancel()
+		return <-ended
+	})
+	e.onStop(stop)
+	return stop, nil
+}
+
+// restartManager runs a new manager until it exits. It retries the setup, because the outage that ended the previous
+// manager may not be over.
+func restartManager(ctx context.Context, newManager func() (run func() error, err error)) error {
+	var run func() error
+	var setupErr error
+	err := wait.PollUntilContextTimeout(ctx, time.Second, timeouts.Suite, true, func(context.Context) (bool, error) {
+		run, setupErr = newManager()
+		return setupErr == nil, nil
+	})
+	switch {
+	case err == nil:
+		return run()
+	case ctx.Err() != nil:
+		return nil
+	default:
+		return fmt.Errorf("restarting the manager: %w", setupErr)
+	}
+}
+
+// newManager sets up a manager. run starts it, and returns when ctx is canceled or the manager fails.
+func (e *Environment) newManager(ctx context.Context, options ManagerOptions, extensionOptions extension.Options) (run func() error, err error) {
 	cfg, err := e.ManagerConfig()
 	if err != nil {
 		return nil, err
@@ -85,28 +148,18 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 	managerOptions.LeaderElection = options.LeaderElection
 	managerOptions.LeaderElectionNamespace = config.Namespace
 	managerOptions.LeaderElectionID = LeaseName
-	// These are twice the defaults, because nothing restarts a manager that loses its Lease on a busy machine.
+	// These are twice the defaults, so that a manager seldom loses its Lease on a busy machine.
 	managerOptions.LeaseDuration = new(30 * time.Second)
 	managerOptions.RenewDeadline = new(20 * time.Second)
-	var registry prometheus.Registerer
-	if options.MetricsAddress != "" {
-		managerOptions.Metrics.BindAddress, registry = options.MetricsAddress, metrics.Registry
-	}
 	mgr, err := ctrl.NewManager(cfg, managerOptions)
 	if err != nil {
 		return nil, fmt.Errorf("creating the manager: %w", err)
 	}
-	extension, release, err := ExtensionOptions()
-	if err != nil {
-		return nil, fmt.Errorf("preparing the runtime extension: %w", err)
-	}
-	e.onStop(release)
-	ctx, cancel := context.WithCancel(e.ctx)
-	if err := controllers.Setup(ctx, mgr, controllers.Options{
+
+	controllerOptions := controllers.Options{
 		Name:                          name,
-		Extension:                     extension,
+		Extension:                     extensionOptions,
 		Clock:                         options.Clock,
-		Metrics:                       registry,
 		ScheduledMachineConcurrency:   10,
 		NodeTaintsConcurrency:         10,
 		AetherAddonConcurrency:        10,
@@ -116,24 +169,48 @@ func (e *Environment) StartManager(options ManagerOptions) (stop func() error, e
 		ClusterCacheClientBurst:       2000,
 		PoolSettlingTime:              &options.PoolSettlingTime,
 		SkipNameValidation:            true,
-	}); err != nil {
+	}
+	registry := prometheus.NewRegistry()
+	if options.MetricsAddress != "" {
+		controllerOptions.Metrics = registry
+	}
+	ctx, cancel := context.WithCancel(ctx)
+	if err := controllers.Setup(ctx, mgr, controllerOptions); err != nil {
 		cancel()
 		return nil, err
 	}
-	ended := make(chan error, 1)
-	go func() {
-		err := mgr.Start(ctx)
-		if ctx.Err() == nil && options.OnUnexpectedExit != nil {
-			options.OnUnexpectedExit(err)
+
+	return func() error {
+		defer cancel()
+		if options.MetricsAddress != "" {
+			stop, err := serveMetrics(ctx, options.MetricsAddress, registry)
+			if err != nil {
+				return err
+			}
+			defer stop()
 		}
-		ended <- err
-	}()
-	stop = sync.OnceValue(func() error {
-		cancel()
-		return <-ended
-	})
-	e.onStop(stop)
-	return stop, nil
+		return mgr.Start(ctx)
+	}, nil
+}
+
+// serveMetrics serves the metrics of this process and of one manager. The server of controller-runtime does not suit a
+// restart: it has only the global registry, and a manager that has lost its Lease returns before the port is free.
+func serveMetrics(ctx context.Context, address string, manager prometheus.Gatherer) (stop func(), err error) {
+	listener, err := new(net.ListenConfig).Listen(ctx, "tcp", address)
+	if err != nil {
+		return nil, fmt.Errorf("serving the metrics: %w", err)
+	}
+
+	server := &http.Server{
+		Handler:           promhttp.HandlerFor(prometheus.Gatherers{metrics.Registry, manager}, promhttp.HandlerOpts{}),
+		ReadHeaderTimeout: timeouts.Unit,
+	}
+	var serving sync.WaitGroup
+	serving.Go(func() { _ = server.Serve(listener) }) // Serve always returns an error.
+	return func() {
+		_ = server.Close()
+		serving.Wait()
+	}, nil
 }
 
 // startHostProvider runs the host provider in this process, for one namespace or for all.
