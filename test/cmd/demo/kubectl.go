@@ -81,12 +81,11 @@ func (s *scenario) printNextSteps() {
           ──────────
           The clusters are still running. To explore them, run in another terminal:
 
-export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:"$PATH"
+export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[4]s LOG=%[5]s PATH=%[3]s:"$PATH"
 
           kubectl 5spot status
           kubectl get clusters,machinedeployments,machines
-          kubectl describe scheduledmachine %[4]s
-          kubectl 5spot explain %[4]s
+          kubectl 5spot explain cluster/workload-1
           grep ' cause=' "$LOG"    # why the manager scaled each pool
 
           Continue with docs/quick-start.md to schedule a tainted Machine and a pool,
@@ -94,5 +93,5 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[5]s LOG=%[6]s PATH=%[3]s:"$PATH
           with docs/how-to/sleep.md to put a pool of a chart to sleep,
           or with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet.
           Press Ctrl-C to stop the demo.
-`, shellescape.Quote(s.management), shellescape.Quote(s.cluster), shellescape.Quote(s.path), name, s.metricsURL, shellescape.Quote(s.log.file.Name()))
+`, shellescape.Quote(s.management), shellescape.Quote(s.cluster), shellescape.Quote(s.path), s.metricsURL, shellescape.Quote(s.log.file.Name()))
 }

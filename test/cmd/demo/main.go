@@ -47,34 +47,42 @@ import (
 
 const usage = `Show a ScheduledMachine, a ScheduledPool and a NodeGate on real control planes.
 
-Usage: make demo [NODES=kubelet] [ARGS=--exit]
+Usage: make demo [NODES=kubelet] [ARGS=--skip-tour]
 
 `
 
+// options are the flags of the demo.
+type options struct {
+	backend                 infrav1.BackendType
+	exit, skipTour, verbose bool
+}
+
 func main() {
+	var o options
 	// Use a separate flag set, because Cluster API's packages add irrelevant flags to the global one.
 	flags := flag.NewFlagSet("demo", flag.ExitOnError)
-	exit := flags.Bool("exit", false, "Exit after the last step instead of waiting for Ctrl-C")
-	backend := flags.String("nodes", string(infrav1.SimulatedBackend),
+	flags.BoolVar(&o.exit, "exit", false, "Exit after the last step instead of waiting for Ctrl-C")
+	flags.BoolVar(&o.skipTour, "skip-tour", false, "Only prepare the clusters for the quick start and the guides. The tour also installs Aether on real nodes")
+	flags.StringVar((*string)(&o.backend), "nodes", string(infrav1.SimulatedBackend),
 		"Type of Nodes: simulated (Node objects without a kubelet) or kubelet (real nodes on this host; requires root and installs missing packages with apt-get)")
-	verbose := flags.Bool("verbose", false, "Print the logs of the controllers that run in this process")
+	flags.BoolVar(&o.verbose, "verbose", false, "Print the logs of the controllers that run in this process")
 	flags.Usage = func() {
 		fmt.Fprint(flags.Output(), usage)
 		flags.PrintDefaults()
 	}
 	_ = flags.Parse(os.Args[1:]) // Parse exits on error.
-	if err := demo(infrav1.BackendType(*backend), *exit, *verbose); err != nil {
+	if err := demo(o); err != nil {
 		fmt.Fprintf(os.Stderr, "\ndemo: %v\n", err)
 		os.Exit(1)
 	}
 }
 
-// demo runs the scenario and then, unless exit is set, waits for an interrupt. An interrupt is not an error.
-func demo(backend infrav1.BackendType, exit, verbose bool) (err error) {
-	if backend != infrav1.SimulatedBackend && backend != infrav1.KubeletBackend {
-		return fmt.Errorf("--nodes must be simulated or kubelet, not %q", backend)
+// demo runs the scenario and then, unless o.exit is set, waits for an interrupt. An interrupt is not an error.
+func demo(o options) (err error) {
+	if o.backend != infrav1.SimulatedBackend && o.backend != infrav1.KubeletBackend {
+		return fmt.Errorf("--nodes must be simulated or kubelet, not %q", o.backend)
 	}
-	log, err := captureLogs(verbose)
+	log, err := captureLogs(o.verbose)
 	if err != nil {
 		return err
 	}
@@ -83,10 +91,9 @@ func demo(backend infrav1.BackendType, exit, verbose bool) (err error) {
 	defer cancel()
 	// Survive SIGPIPE so that cleanup runs. A reader of the output, such as tee, can exit first on Ctrl-C.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
-	t := &timeline{out: os.Stdout, start: time.Now()}
-	t.heartbeat = time.AfterFunc(heartbeatInterval, func() { t.printf("still working") })
+	t := newTimeline(os.Stdout)
 	defer t.heartbeat.Stop()
-	err = run(ctx, t, backend, exit, log)
+	err = run(ctx, t, o, log)
 	if err != nil && ctx.Err() != nil {
 		t.printf("interrupted")
 		return nil
@@ -105,6 +112,12 @@ type timeline struct {
 // heartbeatInterval is the longest time that the demo runs without printing anything.
 const heartbeatInterval = 8 * time.Second
 
+func newTimeline(out io.Writer) *timeline {
+	t := &timeline{out: out, start: time.Now()}
+	t.heartbeat = time.AfterFunc(heartbeatInterval, func() { t.printf("still working") })
+	return t
+}
+
 // printf prints a message about a step, and restarts the heartbeat.
 func (t *timeline) printf(format string, args ...any) {
 	t.note(fmt.Sprintf(format, args...))
@@ -121,10 +134,10 @@ func (t *timeline) heading(title string) {
 	fmt.Fprintf(t.out, "\n          %s\n          %s\n", title, strings.Repeat("─", len([]rune(title))))
 }
 
-func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit bool, log *controllerLog) (err error) {
+func run(ctx context.Context, t *timeline, o options, log *controllerLog) (err error) {
 	fmt.Fprintln(t.out, "This demo runs a ScheduledMachine, a ScheduledPool and a NodeGate on real Kubernetes control planes.")
 	t.heading("Setting up")
-	realNodes := backend == infrav1.KubeletBackend
+	realNodes := o.backend == infrav1.KubeletBackend
 	required := []binaries.Name{binaries.Etcd, binaries.KubeAPIServer, binaries.KubeControllerManager, binaries.KubeScheduler, binaries.CAPICore, binaries.CAPIKubeadm, binaries.Kubectl}
 	if realNodes {
 		required = append(required, binaries.Kubelet, binaries.KubeProxy, binaries.Kubeadm)
@@ -171,7 +184,7 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	defer func() { _ = ports.Release(metrics) }() // The reservation also ends with the process.
 	kubectl := bin.Path(binaries.Kubectl)
 	s := &scenario{
-		timeline: t, backend: backend, env: e, workload: w, clock: &environment.Clock{}, log: log, managerExited: make(chan error, 1), takeOver: policyErr == nil,
+		timeline: t, backend: o.backend, env: e, workload: w, clock: &environment.Clock{}, log: log, managerExited: make(chan error, 1), takeOver: policyErr == nil,
 		kubectl: kubectl, path: filepath.Dir(bin.Path(binaries.Plugin)) + ":" + filepath.Dir(kubectl), metricsURL: "http://" + metrics.Address() + "/metrics",
 	}
 	if err := s.writeKubeconfigs(); err != nil {
@@ -183,22 +196,20 @@ func run(ctx context.Context, t *timeline, backend infrav1.BackendType, exit boo
 	}); err != nil {
 		return err
 	}
-	if err := s.run(ctx); err != nil {
+
+	begin := s.showTour
+	if o.skipTour {
+		begin = s.addPoolsOfTour
+	}
+	if err := begin(ctx); err != nil {
 		return err
 	}
-	t.printf("done: all steps passed")
-	if exit {
+	if o.exit {
 		return nil
 	}
-	t.printf("creating the empty pool gpu, for the manifests of the README and the quick start")
-	if err := e.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{Backend: backend}); err != nil {
-		return fmt.Errorf("creating the pool gpu: %w", err)
-	}
-	for _, name := range []string{"workload-2", "workload-3", "workload-4"} {
-		t.printf("starting an empty workload cluster, %s, for a Cluster that you apply", name)
-		if err := e.AddVacantWorkload(ctx, name); err != nil {
-			return err
-		}
+
+	if err := s.prepareGuides(ctx); err != nil {
+		return err
 	}
 	s.printNextSteps()
 	t.heartbeat.Stop()

@@ -94,7 +94,7 @@ func inOrder(parts ...func(context.Context) error) func(context.Context) error {
 	}
 }
 
-func (s *scenario) run(ctx context.Context) error {
+func (s *scenario) showTour(ctx context.Context) error {
 	steps := []step{{"The schedule is active: a Machine is created", s.createMachine}}
 	if s.backend == infrav1.KubeletBackend {
 		steps = append(steps, []step{
@@ -118,6 +118,7 @@ func (s *scenario) run(ctx context.Context) error {
 			return fmt.Errorf("step %q failed: %w", step.title, err)
 		}
 	}
+	s.printf("done: all steps passed")
 	return nil
 }
 
