@@ -15,10 +15,10 @@ limitations under the License.
 */
 
 // Command demo shows the lifecycle of a ScheduledMachine on real control planes. A Machine is created and its
-// Node is tainted, an administrator's taints are preserved, an override extends the schedule, and the Machine
-// is deleted. A ScheduledPool then scales a MachineDeployment up and down, a NodeGate gates and releases a Node,
-// and the plugin shows the status. On real nodes, the first step is followed by Aether, which gates a Node that
-// reboots and repairs its CNI configuration.
+// Node is tainted, and an administrator's taints are preserved. The window closes, the drain waits for a protected
+// Pod, and the Machine is deleted. A ScheduledPool then scales a MachineDeployment up and down, a NodeGate gates and
+// releases a Node, and the plugin shows the status. On real nodes, the first step is followed by Aether, which gates
+// a Node that reboots and repairs its CNI configuration.
 //
 // The demo verifies each step, and exits with an error that names the step if one fails.
 package main

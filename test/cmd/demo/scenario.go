@@ -24,7 +24,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -53,8 +52,6 @@ type scenario struct {
 	metricsURL string
 	// management and cluster are the kubeconfig files of the management and workload cluster.
 	management, cluster string
-	// overrideEnd is when the start override expires.
-	overrideEnd time.Time
 	// takeOver is true if the management cluster has the admission policy for takeOver.
 	takeOver bool
 	// poolWindowEnd is when the window of the ScheduledPool closes.
@@ -105,8 +102,8 @@ func (s *scenario) showTour(ctx context.Context) error {
 	}
 	steps = append(steps, []step{
 		{"The manager changes only its own taints", inOrder(s.addAdminTaints, s.removeTaints)},
-		{"An override keeps the Machine running", s.startOverride},
-		{"The override expires: the Machine is deleted", s.expireOverride},
+		{"The window closes: the drain waits for a protected Pod", inOrder(s.runProtectedPod, s.closeWindow)},
+		{"The work is done: the drain ends, and the Machine is deleted", s.finishDrain},
 		{"A running pool gets a schedule", s.schedulePool},
 		{"The window closes: the pool shrinks", s.shrinkPool},
 		{"A NodeGate keeps Pods off a new Node until its agent is ready", inOrder(s.gateNode, s.releaseNode)},
@@ -202,59 +199,6 @@ func (s *scenario) removeTaints(ctx context.Context) error {
 	return s.waitForCondition(ctx, v1alpha1.TaintOwnershipConflictCondition, "False")
 }
 
-func (s *scenario) startOverride(ctx context.Context) error {
-	windowEnd := s.clock.TransitionTime().UTC()
-	s.overrideEnd = windowEnd.Add(30 * time.Minute)
-	if err := s.edit(ctx, func(sm *v1alpha1.ScheduledMachine) {
-		sm.Spec.Schedule = environment.Window(windowEnd.Add(-12*time.Hour), windowEnd)
-	}); err != nil {
-		return err
-	}
-	s.printf("changed the schedule's window to end at %s UTC; a user needs the Machine for 30 more minutes", windowEnd.Format("15:04"))
-	if err := s.showKubectl(ctx, s.management, "5spot", "start", name, "--until", s.overrideEnd.Format("15:04")); err != nil {
-		return err
-	}
-	if err := s.waitForCondition(ctx, v1alpha1.ScheduleActiveCondition, "True/"+v1alpha1.OverriddenOnReason); err != nil {
-		return err
-	}
-	s.clock.Jump(windowEnd)
-	s.printf("advancing the manager's clock to %s: the window has ended, but the Machine stays", windowEnd.Format("15:04"))
-	if err := s.showKubectl(ctx, s.management, "get", "scheduledmachines"); err != nil {
-		return err
-	}
-	return s.waitForPhase(ctx, v1alpha1.PhaseActive)
-}
-
-func (s *scenario) expireOverride(ctx context.Context) error {
-	s.clock.Jump(s.overrideEnd)
-	s.printf("advancing the manager's clock to %s, when the override expires; the grace period is 3 seconds", s.overrideEnd.Format("15:04"))
-	if err := s.waitForPhase(ctx, v1alpha1.PhaseShuttingDown); err != nil {
-		return err
-	}
-	machine := &clusterv1.Machine{}
-	if err := s.waitFor(ctx, "deletion of the Machine to start", func() (bool, error) {
-		err := s.env.Client.Get(ctx, key, machine)
-		return apierrors.IsNotFound(err) || (err == nil && !machine.DeletionTimestamp.IsZero()), client.IgnoreNotFound(err)
-	}); err != nil {
-		return err
-	}
-	s.printf("the grace period has ended: the Machine is being deleted, and Cluster API is draining its Node")
-	if err := s.waitFor(ctx, "the Machine to be deleted", func() (bool, error) { return isGone(s.env.Client.Get(ctx, key, machine)) }); err != nil {
-		return err
-	}
-	if err := s.waitFor(ctx, "the Node to be deleted", func() (bool, error) { return isGone(s.node(ctx, &corev1.Node{})) }); err != nil {
-		return err
-	}
-	s.printf("Machine, HostMachine, HostConfig and Node deleted")
-	if err := s.waitForPhase(ctx, v1alpha1.PhaseInactive); err != nil {
-		return err
-	}
-	// The override must be deleted before the clock is reset, because in real time it has not expired yet.
-	return s.waitFor(ctx, "the override to be deleted", func() (bool, error) {
-		return isGone(s.env.Client.Get(ctx, client.ObjectKey{Namespace: key.Namespace, Name: name + v1alpha1.ScheduledMachineOverrideSuffix}, &v1alpha1.ScheduleOverride{}))
-	})
-}
-
 // resetClock returns the manager to real time, so that schedules which the user creates afterwards work. It
 // first moves the demo's window into the past, because the schedule would otherwise become active again.
 func (s *scenario) resetClock(ctx context.Context) error {
@@ -318,6 +262,7 @@ func scheduledMachine(backend infrav1.BackendType) *v1alpha1.ScheduledMachine {
 		func(sm *v1alpha1.ScheduledMachine) {
 			sm.Spec.InfrastructureSpec = environment.Embedded("infrastructure.cluster.x-k8s.io/v1beta2", "HostMachine", host)
 			sm.Spec.GracefulShutdownTimeout = "3s"
+			sm.Spec.NodeDrainTimeout = "" // The drain must wait for the protected Pod, however slow this computer is.
 		})
 }
 
