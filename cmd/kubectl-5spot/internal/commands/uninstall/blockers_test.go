@@ -60,6 +60,8 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 		return newObject("argoproj.io/v1alpha1", "Application", `metadata: {namespace: argocd, name: apps}, spec: {syncPolicy: `+policy+`}`)
 	}
 	const pendingInTaints = `{taints: [{key: ` + v1alpha1.PendingTaint + `, effect: NoSchedule, propagation: OnInitialization}]}`
+	const addsPending = `definitions: [{jsonPatches: [{op: add, value: ` + pendingInTaints + `}]}]`
+	const optionalHold = `{name: holdUntilTainted, enabledIf: "{{ .holdUntilTainted }}", ` + addsPending + `}`
 	sm, machine := runningMachine(reachable, "desk")
 	starting := with(machine.DeepCopy(), func(m *clusterv1.Machine) { m.Status = clusterv1.MachineStatus{} })
 	held := parse(&bootstrapv1.KubeadmConfig{ObjectMeta: named("desk")}, `{metadata: {ownerReferences: [{kind: Machine, name: desk}]}, spec: `+registration+`}`, v1alpha1.PendingTaint)
@@ -87,6 +89,10 @@ func TestUninstallChangesNothingWhileSomethingWouldStrandNodesOrHang(t *testing.
 			want: `size of MachineDeployment default/a is unknown.*"two"`},
 
 		"the pending taint in a template": {objects: objects{template(v1alpha1.PendingTaint)}, want: "KubeadmConfigTemplate default/workers has the taint .*5spot-pending"},
+		"the pending taint in an optional patch": {objects: objects{class(`{patches: [{name: other, enabledIf: "true"}, ` + optionalHold + `]}`)},
+			want: "ClusterClass default/class has the taint .*5spot-pending in the patch holdUntilTainted, so .* if a Cluster turns it on: remove"},
+		"the pending taint also in a patch for every Cluster": {objects: objects{class(`{patches: [` + optionalHold + `, {name: always, ` + addsPending + `}]}`)},
+			want: "ClusterClass default/class has the taint .*5spot-pending, so new Nodes would stay unschedulable: remove the taint"},
 		"the taint of a gate in a template": {objects: objects{template("example.com/cni-not-ready"), runningGate("")},
 			want: "KubeadmConfigTemplate default/workers has the taint example.com/cni-not-ready of NodeGate default/cni"},
 		"a similar taint in a template": {objects: objects{template("example.com/cni-not-ready-yet"), runningGate("")}},

@@ -21,6 +21,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,27 +41,57 @@ type setting struct {
 	value *regexp.Regexp
 	// problem follows the name of the object, and ends with the remedy.
 	problem string
+	// taint is the key, if the setting is a taint.
+	taint string
 }
 
 // ownExtension matches the handlers of this provider's runtime extension.
 var ownExtension = regexp.MustCompile(`^(discover-variables|generate-patches|validate-topology)\.5spot$`)
 
-// taintPattern matches a taint key, also within an argument of the kubelet.
-func taintPattern(key string) *regexp.Regexp {
-	return regexp.MustCompile(`(^|[^\w./-])` + regexp.QuoteMeta(key) + `($|[^\w./-])`)
+// taintSetting returns a setting that matches a taint key, also within an argument of the kubelet.
+func taintSetting(key, problem string) setting {
+	return setting{value: regexp.MustCompile(`(^|[^\w./-])` + regexp.QuoteMeta(key) + `($|[^\w./-])`), problem: problem, taint: key}
 }
+
+// problemOf returns the problem of an object that has the setting. If a ClusterClass has a taint only in patches that
+// a Cluster must turn on, it names these patches.
+func (s setting) problemOf(o client.Object) string {
+	class, isClass := o.(*clusterv1.ClusterClass)
+	if !isClass || s.taint == "" {
+		return s.problem
+	}
+
+	var names []string
+	rest := class.DeepCopy()
+	rest.Spec.Patches = nil
+	for _, patch := range class.Spec.Patches {
+		alone := &clusterv1.ClusterClass{Spec: clusterv1.ClusterClassSpec{Patches: []clusterv1.ClusterClassPatch{patch}}}
+		if patch.EnabledIf != "" && s.isIn(valuesOf(alone)) {
+			names = append(names, patch.Name)
+		} else {
+			rest.Spec.Patches = append(rest.Spec.Patches, patch)
+		}
+	}
+	if s.isIn(valuesOf(rest)) {
+		return s.problem
+	}
+
+	return fmt.Sprintf("has the taint %s in the patch %s, so new Nodes would stay unschedulable if a Cluster turns it on: remove the taint, or the whole patch",
+		s.taint, strings.Join(names, " and in the patch "))
+}
+
+func (s setting) isIn(values []string) bool { return slices.ContainsFunc(values, s.value.MatchString) }
 
 func (f *fleet) settings() []setting {
 	all := []setting{
-		{taintPattern(v1alpha1.PendingTaint), "has the taint " + v1alpha1.PendingTaint + ", so new Nodes would stay unschedulable: " +
-			"remove the taint. If it is in a bootstrap configuration, wait for the rollout, which replaces the Machines"},
-		{ownExtension,
-			"uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
-				"remove that patch, and in the same edit define the variables that its Clusters still set"},
+		taintSetting(v1alpha1.PendingTaint, "has the taint "+v1alpha1.PendingTaint+", so new Nodes would stay unschedulable: "+
+			"remove the taint. If it is in a bootstrap configuration, wait for the rollout, which replaces the Machines"),
+		{value: ownExtension, problem: "uses the runtime extension, so Cluster API could not reconcile its Clusters: " +
+			"remove that patch, and in the same edit define the variables that its Clusters still set"},
 	}
 
 	for _, condition := range machineConditions {
-		all = append(all, setting{regexp.MustCompile("^" + condition + "$"), "depends on the condition " + condition +
+		all = append(all, setting{value: regexp.MustCompile("^" + condition + "$"), problem: "depends on the condition " + condition +
 			", so new Machines would not become Ready or be checked: " +
 			"remove it from readinessGates, or from the unhealthyMachineConditions of a health check"})
 	}
@@ -72,7 +103,7 @@ func (f *fleet) settings() []setting {
 			continue
 		}
 		keys = append(keys, key)
-		all = append(all, setting{taintPattern(key), fmt.Sprintf("has the taint %s of %s, so new Nodes would stay unschedulable: remove the taint", key, describe(gate))})
+		all = append(all, taintSetting(key, fmt.Sprintf("has the taint %s of %s, so new Nodes would stay unschedulable: remove the taint", key, describe(gate))))
 	}
 	return all
 }
@@ -92,11 +123,11 @@ func (p *plan) findSettings() (blockers []string) {
 		}
 		values := valuesOf(o)
 		for _, s := range settings {
-			if !slices.ContainsFunc(values, s.value.MatchString) {
+			if !s.isIn(values) {
 				continue
 			}
 
-			blocker := describe(o) + " " + s.problem
+			blocker := describe(o) + " " + s.problemOf(o)
 			machine := p.machineOwning(o)
 			if machine != nil {
 				blocker = describe(machine) + " is starting with a taint that only the manager removes: wait until its Node is Ready and has lost that taint. " +
