@@ -45,6 +45,8 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Short: "Show what runs, what is wrong and what changes next, by Cluster",
 		Long: "Show ScheduledMachines, scheduled pools, SharedSchedules, NodeGates and Aether by Cluster, with problems first.\n" +
 			"The last line counts the pools that have no schedule, and -o wide lists them.\n\n" +
+			"WANTED is the number of Nodes that should run now, and READY counts those that are Ready and schedulable.\n" +
+			"OVERRIDE shows who has started, stopped or booked the Machines, and until when.\n\n" +
 			"NAME is a row or a ScheduledPool, or else a Cluster. -l matches the labels of an object, its Cluster and its\n" +
 			"ScheduledPools. Times are in the time zone of each schedule.",
 		Example: `  # Show the whole fleet
