@@ -23,6 +23,7 @@ import (
 	"io"
 	"os/exec"
 	"regexp"
+	"strings"
 	"testing"
 
 	. "github.com/onsi/ginkgo/v2"
@@ -85,6 +86,16 @@ var _ = It("The demo without its tour has what the quick start and the guides ne
 	Expect(page.Commands[0].Line).To(Equal("make demo"))
 	for _, command := range page.Commands[1:] {
 		enter(command.Line, command.Pattern())
+	}
+
+	By("taking a host back")
+	enter("kubectl apply -f examples/scheduledmachine-first.yaml", "created")
+	enter("kubectl wait scheduledmachine/first --for=condition=NodeTainted --timeout=3m", "condition met")
+	steps, err := doctest.Scripts("docs/api/scheduledmachine.md", "Turn a host off")
+	Expect(err).NotTo(HaveOccurred())
+	Expect(steps).To(HaveLen(3))
+	for i, output := range []string{"patched", "has no Machine", "patched"} {
+		enter(strings.ReplaceAll(steps[i], "NAME", "first"), output)
 	}
 
 	By("starting the pool of the guide to sleeping pools")
