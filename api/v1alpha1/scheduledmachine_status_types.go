@@ -36,8 +36,8 @@ const (
 	PhaseInactive Phase = "Inactive"
 	// PhaseDisabled means that schedule.enabled is false. An existing Machine keeps running.
 	PhaseDisabled Phase = "Disabled"
-	// PhaseTerminated means that killSwitch is true, or that the host was reclaimed. The Machine has been deleted
-	// or is being deleted.
+	// PhaseTerminated means that killSwitch is true, or that the host was reclaimed. The Machine has been deleted,
+	// or is being drained or deleted.
 	PhaseTerminated Phase = "Terminated"
 	// PhaseError means that a problem needs user action. The phase changes automatically once the problem is
 	// fixed.

@@ -113,9 +113,9 @@ type ScheduledPoolSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self == 'auto' || self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be auto, or a duration of at most 24h in hours, minutes and seconds, such as 10m`
 	StartEarly string `json:"startEarly,omitempty"`
 
-	// gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
-	// window reopens during this period, the Machines keep running. The value is a duration of at most 24h,
-	// such as 30s, 5m or 1h30m. Defaults to 0s.
+	// gracefulShutdownTimeout is the grace period between the end of the window and the drain of the surplus
+	// Nodes. If the window reopens during this period, the Machines keep running. The value is a duration of at
+	// most 24h, such as 30s, 5m or 1h30m. Defaults to 0s.
 	// +optional
 	// +kubebuilder:validation:MaxLength=32
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) <= duration('24h')`,message=`must be a duration of at most 24h in hours, minutes and seconds, such as 30s, 5m or 1h30m`

@@ -35,7 +35,7 @@ type OverrideState string
 const (
 	// OverrideStarted creates the Machine and keeps it running.
 	OverrideStarted OverrideState = "Started"
-	// OverrideStopped deletes the Machine after its grace period and prevents the creation of a new one.
+	// OverrideStopped drains the Node after its grace period, deletes the Machine, and prevents the creation of a new one.
 	OverrideStopped OverrideState = "Stopped"
 	// OverrideReclaimed deletes the Machine of a ScheduledMachine without a grace period and prevents the creation
 	// of a new one. If spec.killIfCommands is set, the Node is not drained.

@@ -173,9 +173,9 @@ spec:
                     || size(e.values) == 0))'
               gracefulShutdownTimeout:
                 description: |-
-                  gracefulShutdownTimeout is the grace period between the end of the window and the scale-down. If the
-                  window reopens during this period, the Machines keep running. The value is a duration of at most 24h,
-                  such as 30s, 5m or 1h30m. Defaults to 0s.
+                  gracefulShutdownTimeout is the grace period between the end of the window and the drain of the surplus
+                  Nodes. If the window reopens during this period, the Machines keep running. The value is a duration of at
+                  most 24h, such as 30s, 5m or 1h30m. Defaults to 0s.
                 maxLength: 32
                 type: string
                 x-kubernetes-validations:

@@ -73,7 +73,7 @@ type Preview struct {
 	Days       []Day    `json:"-"`
 
 	Creates []Object `json:"creates,omitempty"`
-	// Grace is the grace period between the end of a window and the deletion of the Machine.
+	// Grace is the grace period between the end of a window and the drain of the Node.
 	Grace string `json:"grace,omitempty"`
 	// WhenIdle is true if the Machine is deleted as soon as its Node is idle, without waiting for the whole grace
 	// period.
@@ -123,16 +123,16 @@ type Preview struct {
 // DrainLimit describes how long the drain can delay the deletion of the created objects.
 func (p *Preview) DrainLimit() string {
 	if p.drainTimeout == "" {
-		return "The Node is drained first, with no time limit, so a Pod that cannot be evicted keeps the host running."
+		return "The drain has no time limit, so a Pod that cannot be evicted keeps the host running."
 	}
-	return "The Node is drained first, for at most " + p.drainTimeout + ". " + shutdown.DescribeTimeout(p.drainTimeout)
+	return "The drain lasts at most " + p.drainTimeout + ". " + shutdown.DescribeTimeout(p.drainTimeout)
 }
 
-// Deleted describes when the created objects are deleted, such as "5m after the window closes".
-func (p *Preview) Deleted() string {
+// DrainStart describes when the drain of the Node starts, such as "5m after the window closes".
+func (p *Preview) DrainStart() string {
 	text := p.Grace + " after the window closes"
 	if p.WhenIdle {
-		text = "when the Node becomes idle during shutdown or " + text + ", whichever comes first"
+		text = "when it becomes idle during shutdown or " + text + ", whichever comes first"
 	}
 	return text
 }

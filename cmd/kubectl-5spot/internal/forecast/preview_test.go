@@ -227,7 +227,7 @@ func TestSharedShowsOnlyCalendar(t *testing.T) {
 }
 
 func TestPreviewShowsTheLimitOfTheDrain(t *testing.T) {
-	for timeout, want := range map[string]string{"": "with no time limit", "0s": "with no time limit", "10m": "for at most 10m."} {
+	for timeout, want := range map[string]string{"": "has no time limit", "0s": "has no time limit", "10m": "lasts at most 10m."} {
 		sm := officeHours()
 		sm.Spec.NodeDrainTimeout = timeout
 		g := NewWithT(t)

@@ -147,7 +147,7 @@ func (p *Preview) writeDetails(w io.Writer, color bool) {
 		for _, o := range p.Creates {
 			fmt.Fprintf(w, "  %s\n", o)
 		}
-		fmt.Fprintf(w, "  They are deleted %s.\n  %s\n", p.Deleted(), p.DrainLimit())
+		fmt.Fprintf(w, "  The Node is drained %s. These objects are then deleted.\n  %s\n", p.DrainStart(), p.DrainLimit())
 	}
 	if len(p.Taints) > 0 {
 		fmt.Fprintf(w, "\n%s\n", p.TaintsTitle())

@@ -61,8 +61,8 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 	return timedOverrideCommand(f, v1alpha1.OverrideStopped, &cobra.Command{
 		Use:   "stop (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all) [--until TIME | --for DURATION]",
 		Short: "Stop ScheduledMachines or ScheduledPools until a given time, overriding their schedule",
-		Long: "Stop ScheduledMachines or ScheduledPools until a given time, overriding their schedule. A running Machine is\n" +
-			"deleted after its grace period.\n\n" +
+		Long: "Stop ScheduledMachines or ScheduledPools until a given time, overriding their schedule. After the grace\n" +
+			"period, a running Node is drained, and its Machine is then deleted.\n\n" +
 			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
 			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +

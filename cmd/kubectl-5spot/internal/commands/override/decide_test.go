@@ -192,7 +192,7 @@ func TestDecideOverride(t *testing.T) {
 		{"start with an invalid spec", start("22:00"), officeTarget(invalid), evening, `error: the override would have no effect: The spec is invalid.*`},
 
 		{"stop in a window", stop(""), officeTarget(withMachine), noon, `Stopped until Dec 21 18:00\noff until Tue 2026-12-22 09:00 UTC, 21h from now\n` +
-			`The Machine is deleted when its grace period ends, Mon 2026-12-21 13:00 UTC.\nThis skips the rest of the current window, .*`},
+			`The drain starts when the grace period ends, Mon 2026-12-21 13:00 UTC. The Machine is deleted after the drain.\nThis skips the rest of the current window, .*`},
 		{"stop for an hour outside the window", stopForAnHour, officeTarget(), evening, `Stopped until Dec 21 19:10\noff until Tue 2026-12-22 09:00 UTC, 14h50m from now\n` +
 			`The override lasts 1h, until Mon 2026-12-21 19:10 UTC. The schedule stays off after that.`},
 		{"stop for an hour in a window", stopForAnHour, officeTarget(), noon, `Stopped until Dec 21 13:00\noff until Mon 2026-12-21 13:00 UTC, 1h from now`},
@@ -204,7 +204,7 @@ func TestDecideOverride(t *testing.T) {
 			`Stopped until Dec 22 18:00\n.*\nThis skips the next window, from Tue 2026-12-22 09:00 UTC to Tue 2026-12-22 18:00 UTC.`},
 		{"stop in the grace period", stop(""), officeTarget(withMachine, inGracePeriod), evening,
 			`keep\nunchanged, already off until Tue 2026-12-22 09:00 UTC.*\nMachine office will be deleted at Mon 2026-12-21 19:00 UTC.\n.* add --until 2026-12-22T18:00`},
-		{"stop after start", stop(""), officeTarget(withMachine, withOverride(started, monday(22, 0))), evening, `remove\nfollowing the schedule.*\n.* 19:10 UTC.`},
+		{"stop after start", stop(""), officeTarget(withMachine, withOverride(started, monday(22, 0))), evening, `remove\nfollowing the schedule.*\n.* 19:10 UTC. The Machine is deleted after the drain.`},
 		{"stop twice after start", stop(""), officeTarget(withMachine), evening, `(?s)keep\n.*`},
 		{"stop after start in a window", stop(""), officeTarget(withOverride(started, monday(22, 0))), noon, `Stopped until Dec 21 18:00\n.* Previously active .*\n.*`},
 		{"stop after a longer stop", stop(""), officeTarget(withOverride(stopped, inTwoWeeks)), evening, `keep\nunchanged, already off until Mon 2027-01-04 09:00 UTC.*`},
@@ -272,7 +272,7 @@ func TestStopWithAnEndIsAcceptedWhileTheSpecKeepsTheMachinesOff(t *testing.T) {
 		want        string // A regular expression for the whole result.
 	}{
 		{"killSwitch skips the grace period", tomorrow, officeTarget(withKillSwitch, withMachine),
-			`Stopped until Dec 22 08:00\noff while spec.killSwitch is true, and at least until Tue 2026-12-22 08:00 UTC\nThe Machine is deleted without a grace period.`},
+			`Stopped until Dec 22 08:00\noff while spec.killSwitch is true, and at least until Tue 2026-12-22 08:00 UTC\nThe Node is drained without a grace period, and the Machine is then deleted.`},
 		{"a disabled schedule keeps its time zone", tomorrow, officeTarget(withSchedule(disabledHours())),
 			`Stopped until Dec 22 07:00\noff while the schedule is disabled, and at least until Tue 2026-12-22 08:00 CET.*`},
 		{"a disabled SharedSchedule stops its users", tomorrow, shared, `Stopped until Dec 22 07:00\n.*\nScheduledMachine office is off while the schedule is disabled.`},

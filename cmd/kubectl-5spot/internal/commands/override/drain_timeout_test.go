@@ -76,7 +76,7 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		{"a running Booking", booked(noon, monday(23, 30)), evening, `Stopped until Dec 21 23:30\n.*skips the rest`},
 		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, `Stopped until Dec 21 22:01\n`},
 		{"on demand", office(withSchedule(v1alpha1.Schedule{OnDemand: true})), noon, `Stopped until Dec 21 14:01\n`},
-		{"an open window", office(), noon, `Stopped until Dec 21 18:00\n.*when its grace period ends, Mon 2026-12-21 13:00`},
+		{"an open window", office(), noon, `Stopped until Dec 21 18:00\n.*when the grace period ends, Mon 2026-12-21 13:00`},
 		{"a grace period that outlasts the window", office(), monday(17, 30), `Stopped until Dec 21 19:31\n`},
 		{"a window that never closes", office(always), noon, `error: the override has no default end time`},
 		{"a replacement", office(deleting), noon, `Stopped until Dec 21 14:01\n.*kubectl 5spot resume sm/office -n team`},

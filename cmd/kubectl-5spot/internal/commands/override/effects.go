@@ -185,11 +185,11 @@ func (t overrideTarget) machineEffect(sm *v1alpha1.ScheduledMachine, on bool, pl
 	case on:
 		return []string{"A Machine is created now."}
 	case deleting:
-		return []string{"The Machine is being deleted."}
+		return []string{"The Machine is being drained or deleted."}
 	case !exists:
 		return nil
 	case sm.Spec.KillSwitch || !sm.DeletionTimestamp.IsZero():
-		return []string{"The Machine is deleted without a grace period."}
+		return []string{"The Node is drained without a grace period, and the Machine is then deleted."}
 	case isDraining && t.getsDrainTimeout: // The controller's message has the old timeout, or the remedy for having none.
 		return []string{"The Node is being drained."}
 	case reason == v1alpha1.WaitingForShutdownGraceReason: // The controller's message has the deadline.
@@ -198,9 +198,9 @@ func (t overrideTarget) machineEffect(sm *v1alpha1.ScheduledMachine, on bool, pl
 
 	deadline := plan.When(now.Add(shutdown.ForMachine(sm.Spec).GracePeriod))
 	if sm.Spec.ShutdownWhenIdle {
-		return []string{"The Machine is deleted when its Node is idle, at the latest " + deadline + "."}
+		return []string{"The drain starts when the Node is idle, at the latest " + deadline + ". The Machine is deleted after the drain."}
 	}
-	return []string{"The Machine is deleted when its grace period ends, " + deadline + "."}
+	return []string{"The drain starts when the grace period ends, " + deadline + ". The Machine is deleted after the drain."}
 }
 
 // poolEffect describes the size in the spec, for pools that could not be read.

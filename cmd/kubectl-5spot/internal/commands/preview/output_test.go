@@ -56,8 +56,8 @@ Objects created for each window
   DevMachine batch-worker, from spec.infrastructureSpec
   KubeadmConfig batch-worker, from spec.bootstrapSpec
   Machine batch-worker
-  They are deleted 5m after the window closes.
-  The Node is drained first, for at most 5m. The remaining Pods are then stopped, and the host is deleted within a minute, unless a volume is still attached.
+  The Node is drained 5m after the window closes. These objects are then deleted.
+  The drain lasts at most 5m. The remaining Pods are then stopped, and the host is deleted within a minute, unless a volume is still attached.
 
 Taints of each new Node
   workload=batch:NoSchedule will be added by 5-Spot once the Node is Ready.
@@ -93,7 +93,7 @@ func TestPreviewPrintsJSONHTMLAndText(t *testing.T) {
 	g.Expect(out).To(HavePrefix("<!doctype html>"))
 	out, err = plugin.ExecuteOffline(t, "preview", "-f", "../../../../../examples/scheduledmachine-batch-nights.yaml")
 	g.Expect(err).NotTo(HaveOccurred())
-	g.Expect(out).To(ContainSubstring("They are deleted when the Node becomes idle during shutdown or 4h after the window closes, whichever comes first"))
+	g.Expect(out).To(ContainSubstring("The Node is drained when it becomes idle during shutdown or 4h after the window closes, whichever comes first"))
 }
 
 func TestUseColorRequiresTerminal(t *testing.T) {

@@ -187,7 +187,7 @@ func changeOfMachine(objects inputs.Objects, now time.Time) forecast.PoolChange 
 		change.Message = "creates its Machine"
 	case !target.Paused && exists && wants == schedule.Off:
 		change.Resulting.Replicas = new(int32(0))
-		change.Message = fmt.Sprintf("deletes its Machine, with a grace period of %s", shutdown.ForMachine(sm.Spec).GracePeriod)
+		change.Message = fmt.Sprintf("drains and deletes its Machine, with a grace period of %s", shutdown.ForMachine(sm.Spec).GracePeriod)
 	case !target.Paused && exists && wants.Leaving():
 		change.Resulting.Replicas = new(int32(0))
 		change.Message = "deletes its Machine, without a grace period"

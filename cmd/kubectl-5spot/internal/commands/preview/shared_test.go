@@ -69,7 +69,7 @@ func TestPreviewOfAnEditedSharedScheduleListsWhatWouldChangeNow(t *testing.T) {
 			g.Expect(plugin.Execute(t, "preview", "-f", file)).To(And(
 				ContainSubstring("\nThis manifest changes the size of 2 of the 3 pools and ScheduledMachines that use it"),
 				MatchRegexp(`\nEffect on the pools now\n  MachineDeployment dev of Cluster default/dev changes from 3 to 0.*\n  Unchanged: 1 of 2\n\n`+
-					`Effect on the ScheduledMachines now\n  ScheduledMachine desk of Cluster default/dev deletes its Machine, with a grace period of \S+\n\nTime zone`)))
+					`Effect on the ScheduledMachines now\n  ScheduledMachine desk of Cluster default/dev drains and deletes its Machine, with a grace period of \S+\n\nTime zone`)))
 			g.Expect(plugin.Execute(t, "preview", "-f", file, "-o", "html")).To(ContainSubstring("<li>MachineDeployment dev of Cluster default/dev changes from 3 to 0"))
 		})
 	}
