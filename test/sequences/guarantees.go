@@ -33,6 +33,29 @@ type check struct {
 }
 
 // stepChecks run after every action and timer. atRestChecks run when nothing has happened for restTime.
+//
+// Besides the exceptions in docs/guarantees.md, the checks of all sequence tests accept this behavior:
+//
+//   - No accidental removal: After a permission is revoked, the manager uses its cached objects until their watch has
+//     ended, and for a few seconds more.
+//   - Order does not matter: A pool can be too large until the change has settled, for example if a hibernation
+//     schedule wakes it just before a schedule with both sizes arrives.
+//   - Bookings only add: After scaling during booked time or while restored Bookings settle, or adding the first or
+//     removing the last schedule with both sizes during a Booking, the two runs share only the scheduled minimum. The
+//     same applies if an idle wait or the autoscaler depends on a Node that only one run has.
+//   - Usable Nodes stay: A rollout, the provider of a MachinePool, and the delete-machine annotations of a user or
+//     the autoscaler take precedence.
+//   - Removals end: The grace period starts again after an invalid schedule, or if the manager missed a whole window.
+//   - Sizes are not lost: A window of a schedule with both inside and outside replaces the own size of the pool,
+//     unless the pool has takeOver or a hibernation schedule.
+//   - Gates need evidence: Aether's taint has no deadline. A Node stays gated while the manager cannot read its Ready
+//     Pods again.
+//   - It converges: Users and the autoscaler can scale a pool between transitions.
+//   - Status is true: If a pool has only the ClusterClass variable, only a metric and an alert report its missing
+//     Nodes.
+//   - A closing never costs the next window: An edit that opens a window can cancel a drain only after it has
+//     settled.
+//   - The preview is true: Without a cluster, machine-hours include only the schedules in the given files.
 var (
 	stepChecks = []check{
 		{"no accidental removal", noAccidentalRemoval},

@@ -18,6 +18,19 @@ limitations under the License.
 // core manager, this provider's CRDs and admission policy, and the host provider from test/pkg/infrastructure.
 // Workload clusters are real API servers. This provider's manager runs in the calling process or as a separate
 // process.
+//
+// The clusters have these properties:
+//
+//   - Machines come from the host provider, a test-only infrastructure provider. Its simulated backend writes the
+//     Node objects that a kubelet would write. startError, deletionError, survives and registersWhileStopping in
+//     spec.simulated imitate the faults of real providers.
+//   - Suites install only version v1beta2 of Cluster API's core CRDs, because the API server converts each write for
+//     every other version. test/e2e/clusterctl, the demo and the benchmarks use the unmodified CRDs.
+//   - The clusters are as strict as OpenShift. Adding an owner reference requires permission to delete the object,
+//     and the restricted Pod Security level is the default. test/integration/scheduledmachine also runs under a
+//     ResourceQuota.
+//   - The manager has only the RBAC permissions that it is installed with.
+//   - Tests read the API servers' audit logs to find out who wrote an object, when, and how often.
 package environment
 
 import (
