@@ -67,7 +67,7 @@ func newFlagSet() *pflag.FlagSet {
 	flags.StringVar(&managerBinary, "manager-binary", "", "Measure the manager at this path instead of the current one")
 	flags.StringArrayVar(&managerFlags, "manager-flag", nil, "Pass a flag to the manager, such as --profiler-address=localhost:6060")
 	flags.StringArrayVar(&managerEnv, "manager-env", nil, "Set an environment variable of the manager, such as GOMEMLIMIT=425MiB")
-	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet, machine-cost and pool-cost in this directory")
+	flags.StringVar(&profileDir, "profiles", "", "Save the manager's CPU, heap and goroutine profiles for each phase of fleet, empty-fleet, machine-cost and pool-cost in this directory. This adds to the measured CPU time")
 	flags.BoolVar(&singleSize, "single-size", false, "Run first-pod, closing, fleet, machine-cost, pool-cost, plugin and plugin-offline only at their full size")
 	flags.DurationSliceVar(&hostStarts, "host-start", []time.Duration{0, 2 * time.Minute}, "Run machine-cost once for each of these times that a host needs to start")
 	flags.BoolVar(&skipRest, "skip-rest", false, "Measure only the window in machine-cost, and not the rest of the day")
