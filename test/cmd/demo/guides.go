@@ -20,6 +20,8 @@ import (
 	"context"
 	"fmt"
 
+	"golang.org/x/sync/errgroup"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 )
@@ -46,11 +48,10 @@ func (s *scenario) prepareGuides(ctx context.Context) error {
 		return fmt.Errorf("creating the pool gpu: %w", err)
 	}
 
+	var starts errgroup.Group
 	for _, cluster := range []string{"workload-2", "workload-3", "workload-4"} {
 		s.printf("starting an empty workload cluster, %s, for a Cluster that you apply", cluster)
-		if err := s.env.AddVacantWorkload(ctx, cluster); err != nil {
-			return err
-		}
+		starts.Go(func() error { return s.env.AddVacantWorkload(ctx, cluster) })
 	}
-	return nil
+	return starts.Wait()
 }

@@ -39,6 +39,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"sync"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -122,7 +123,9 @@ type Environment struct {
 	ManagerEnv []string
 	// watchNamespace restricts this environment's controllers to one namespace. If it is empty, they watch all namespaces.
 	watchNamespace string
-	stops          stops.Stack
+	// stopsMu lets several workload clusters start at once.
+	stopsMu sync.Mutex
+	stops   stops.Stack
 }
 
 // Start starts a management cluster, which runs until Stop is called or ctx is done.
@@ -220,7 +223,11 @@ func NewScheme() *runtime.Scheme {
 	return scheme
 }
 
-func (e *Environment) onStop(stop func() error) { e.stops.Push(stop) }
+func (e *Environment) onStop(stop func() error) {
+	e.stopsMu.Lock()
+	defer e.stopsMu.Unlock()
+	e.stops.Push(stop)
+}
 
 // Stop stops all components in the reverse order of their start.
 func (e *Environment) Stop() error {
