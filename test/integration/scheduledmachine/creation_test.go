@@ -208,7 +208,7 @@ var _ = Describe("Ready", func() {
 		edit(sm, schedule(environment.NeverOpen()))
 		Eventually(isReady).Should(Equal("True/ShuttingDown"))
 		Expect(message(sm, v1alpha1.ReadyCondition)(Default)).To(ContainSubstring("unless the window opens again"))
-		Eventually(events(sm, v1alpha1.ShutdownStartedEvent)).Should(ConsistOf(MatchRegexp(`^Inactive .*[^.]; Machine telling will be deleted at `)))
+		Eventually(events(sm, v1alpha1.ShutdownStartedEvent)).Should(ConsistOf(MatchRegexp(`^Inactive .*[^.]; Machine telling will be drained at `)))
 
 		By("skipping the grace period with killSwitch")
 		edit(sm, killed(true))

@@ -53,14 +53,14 @@ func TestNextWithShutdownWhenIdle(t *testing.T) {
 		conditions.Set(o.ScheduledMachine, NewCondition(v1alpha1.NodeTaintedCondition, metav1.ConditionFalse, v1alpha1.NoNodeYetReason, "Node pc-7 has no providerID"))
 	}
 	const deletes = "Waiting for Cluster API to delete Machine worker"
-	const waits = "Machine worker will be deleted when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
+	const waits = "Machine worker will be drained when its Node becomes idle or at 2026-12-01T12:04:00Z, whichever comes first. The Machine is kept if the window opens again. Shutdown started at 2026-12-01T11:59:00Z and is waiting "
 	for _, row := range []struct {
 		name string
 		o    state.Snapshot
 		does Action
 		says string
 	}{
-		{"shutdownWhenIdle is false", NewSnapshot(schedule.Off, Running, ShutdownRecorded, found(0, Noon)), None, "Machine worker will be deleted at 2026-12-01T12:05:00Z unless the window opens again"},
+		{"shutdownWhenIdle is false", NewSnapshot(schedule.Off, Running, ShutdownRecorded, found(0, Noon)), None, "Machine worker will be drained at 2026-12-01T12:05:00Z unless the window opens again"},
 		{"the Pods are not counted yet", NewSnapshot(schedule.Off, Running, asked), None, waits + "for the Pods on the Node to be counted"},
 		{"one Pod runs", NewSnapshot(schedule.Off, Running, asked, found(1, since)), None, waits + "for Pod jobs/a"},
 		{"several Pods run", NewSnapshot(schedule.Off, Running, asked, found(3, since)), None, waits + "for Pod jobs/a and 2 more"},

@@ -119,7 +119,7 @@ func TestReadyAndKstatus(t *testing.T) {
 		{"a taint is in conflict", []func(*Input){withMachine(0, metav1.ConditionTrue), tainted("False", v1alpha1.TaintOwnershipConflictReason)}, "False/TaintOwnershipConflict", kstatus.InProgressStatus, time.Minute},
 
 		{"the grace period is running", []func(*Input){closed, withMachine(time.Hour, metav1.ConditionTrue), func(s *Input) {
-			s.Result.Step = decide.WaitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be deleted later")
+			s.Result.Step = decide.WaitFor(v1alpha1.WaitingForShutdownGraceReason, "Machine worker will be drained later")
 			s.Result.Step.RequeueAt = s.Now.Add(time.Hour)
 		}}, "True/ShuttingDown", kstatus.CurrentStatus, 0},
 		{"the Machine is terminating", []func(*Input){deleting(0)}, "True/ShuttingDown", kstatus.CurrentStatus, drains + starts},

@@ -131,7 +131,7 @@ func TestDecideOverride(t *testing.T) {
 	invalid := func(o *inputs.Objects) { o.ScheduledMachine.Spec.Version = "latest" }
 	inGracePeriod := func(o *inputs.Objects) {
 		o.ScheduledMachine.Status.Conditions = []metav1.Condition{{
-			Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.WaitingForShutdownGraceReason, Message: "Machine office will be deleted at 2026-12-21T19:00:00Z",
+			Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.WaitingForShutdownGraceReason, Message: "Machine office will be drained at 2026-12-21T19:00:00Z",
 		}}
 	}
 	noTemplate := func(o *inputs.Objects) {
@@ -203,7 +203,7 @@ func TestDecideOverride(t *testing.T) {
 		{"stop without a Machine", stop(""), officeTarget(), evening,
 			`Stopped until Dec 22 18:00\n.*\nThis skips the next window, from Tue 2026-12-22 09:00 UTC to Tue 2026-12-22 18:00 UTC.`},
 		{"stop in the grace period", stop(""), officeTarget(withMachine, inGracePeriod), evening,
-			`keep\nunchanged, already off until Tue 2026-12-22 09:00 UTC.*\nMachine office will be deleted at Mon 2026-12-21 19:00 UTC.\n.* add --until 2026-12-22T18:00`},
+			`keep\nunchanged, already off until Tue 2026-12-22 09:00 UTC.*\nMachine office will be drained at Mon 2026-12-21 19:00 UTC.\n.* add --until 2026-12-22T18:00`},
 		{"stop after start", stop(""), officeTarget(withMachine, withOverride(started, monday(22, 0))), evening, `remove\nfollowing the schedule.*\n.* 19:10 UTC. The Machine is deleted after the drain.`},
 		{"stop twice after start", stop(""), officeTarget(withMachine), evening, `(?s)keep\n.*`},
 		{"stop after start in a window", stop(""), officeTarget(withOverride(started, monday(22, 0))), noon, `Stopped until Dec 21 18:00\n.* Previously active .*\n.*`},
