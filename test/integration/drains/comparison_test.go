@@ -266,7 +266,7 @@ func (c *contender) awaitNode() {
 			c.host = host(name)
 		}
 	}
-	Eventually(expectations.Condition(ctx, env.Client, c.host.machine(Default), clusterv1.MachineReadyCondition)).Should(HavePrefix("True/"))
+	Eventually(expectations.Condition(ctx, env.Client, &clusterv1.Machine{ObjectMeta: c.host.key()}, clusterv1.MachineReadyCondition)).Should(HavePrefix("True/"))
 }
 
 func (c *contender) isPlain() bool { return c.owner == client.Object(c.pool) }
