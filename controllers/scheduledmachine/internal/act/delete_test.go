@@ -40,6 +40,7 @@ func TestDeleteMachineEmitsTheLossOfItsDrainAndKeepsClusterAPIFromRepeatingIt(t 
 		"a Pod and its volume remain": {drain.Report{IsOver: true, Loss: lost}, []string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`}, true},
 		"nothing remains":             {drain.Report{IsOver: true}, nil, true},
 		"Cluster API drains":          {drain.Report{IsOver: true, IsLeftToClusterAPI: true}, nil, false},
+		"the manager has failed":      {drain.Report{IsOver: true, IsLeftToClusterAPI: true, Handover: "no access"}, []string{`^Normal DrainLeftToClusterAPI no access`}, false},
 		"there was no attempt":        {drain.Report{}, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
