@@ -33,18 +33,27 @@ import (
 // ListWork returns the Pods that count as work on a Node, sorted, as NAMESPACE/NAME. These are the unfinished Pods that
 // Cluster API's drain would not skip. It reads only their metadata, because the wait for an idle Node repeats it for hours.
 func (s *SharedReads) ListWork(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node string) ([]string, error) {
+	pods, err := s.listUnskipped(ctx, management, metadataClient{Client: remote, node: node}, cluster, machine, node)
+	if err != nil {
+		return nil, err
+	}
+	return sortedNames(pods), nil
+}
+
+// listUnskipped applies the filter of a drain to the Pods of a Node.
+func (s *SharedReads) listUnskipped(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node string) (*capidrain.PodDeleteList, error) {
 	rules, err := s.drainRules(ctx, management, machine.Namespace)
 	if err != nil {
 		return nil, fmt.Errorf("%w: %w", workload.ErrManagementCluster, err)
 	}
 
-	remote = sharingClient{Client: metadataClient{Client: remote, node: node}, cluster: client.ObjectKeyFromObject(cluster), reads: s}
+	remote = sharingClient{Client: remote, cluster: client.ObjectKeyFromObject(cluster), reads: s}
 	v := visit{cluster: cluster, machine: machine, node: &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: node}}, remote: remote}
 	pods, err := v.listPods(quiet(ctx), capidrain.Helper{Client: rules})
 	if err != nil {
 		return nil, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
 	}
-	return sortedNames(pods), nil
+	return pods, nil
 }
 
 // unfinished selects the Pods that have neither succeeded nor failed.

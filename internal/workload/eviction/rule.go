@@ -44,18 +44,22 @@ const (
 // LosesNothing reports whether the eviction of a Pod from its Node is known to lose neither work, data nor the Pod itself.
 func LosesNothing(pod *corev1.Pod, node *corev1.Node, now time.Time) bool {
 	switch {
-	case !isReplaced(pod) || optsOut(pod):
+	case losesWork(pod):
 		return false
-	case pod.Annotations[safeToEvictAnnotation] == "true":
-		return true
-	case slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod):
-		return false
-	case canReturn(pod, node):
+	case isSafeToEvict(pod) || canReturn(pod, node):
 		return true
 	default: // A claim can be bound to the disk or the zone of this Node.
 		return !slices.ContainsFunc(pod.Spec.Volumes, isClaim) && now.Sub(BoundAt(pod)) < maxAge
 	}
 }
+
+// losesWork reports whether an eviction can lose work, data or the Pod itself, even if another Node has room for the Pod.
+func losesWork(pod *corev1.Pod) bool {
+	losesFiles := slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod) && !isSafeToEvict(pod)
+	return !isReplaced(pod) || optsOut(pod) || losesFiles
+}
+
+func isSafeToEvict(pod *corev1.Pod) bool { return pod.Annotations[safeToEvictAnnotation] == "true" }
 
 // isReplaced reports whether the Pod's controller is known to create another one, which has no work to repeat.
 func isReplaced(pod *corev1.Pod) bool {
