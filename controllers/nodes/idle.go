@@ -19,6 +19,8 @@ package nodes
 import (
 	"cmp"
 	"context"
+	"maps"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -29,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 // idlePollInterval is the interval between checks of whether a Node is idle. The first check also waits this
@@ -65,7 +68,7 @@ func (k *Keeper) countWork(ctx context.Context, req reconcile.Request, in decide
 
 	var pods []string
 	listed := k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) (err error) {
-		pods, err = k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node.Name)
+		pods, r.Effect, err = k.readWork(ctx, live, in, node.Name)
 		return err
 	})
 	if listed.Outcome != workload.Done {
@@ -76,4 +79,18 @@ func (k *Keeper) countWork(ctx context.Context, req reconcile.Request, in decide
 	r.Example = cmp.Or(pods...) // Always the same Pod, to avoid a status write on every check.
 	r.Protected = shutdown.IsProtected(node)
 	return r
+}
+
+// readWork returns the sorted names of the Pods that count as work, and the worst effect of a drain if the input asks for it.
+func (k *Keeper) readWork(ctx context.Context, live client.Client, in decide.Input, node string) (pods []string, worst eviction.Effect, err error) {
+	if !in.JudgesWork {
+		pods, err = k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node)
+		return pods, worst, err
+	}
+
+	effects, err := k.reads.JudgeWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node)
+	for _, effect := range effects {
+		worst = max(worst, effect)
+	}
+	return slices.Sorted(maps.Keys(effects)), worst, err
 }

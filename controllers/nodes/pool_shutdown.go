@@ -90,7 +90,7 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sourc
 	case scaledown.Closing:
 		in.Closing, in.CountsWork = decide.Add, true
 	case scaledown.Counting:
-		in.Closing, in.CountsWork = decide.Keep, true
+		in.Closing, in.CountsWork, in.JudgesWork = decide.Keep, true, true
 	case scaledown.Draining, scaledown.Removing:
 		in.Closing = decide.Keep
 	case scaledown.Notified, scaledown.Reopening:
@@ -112,6 +112,7 @@ func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result 
 	state := scaledown.ShutdownOf(machine)
 	state.Pods = result.Pods
 	state.Example = result.Example
+	state.Effect = result.Effect
 	state.Problem = result.Message
 	state.Protected = result.Protected && state.Stage == scaledown.Counting
 

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 // undeclared is a pool that declares no taints.
@@ -93,6 +94,12 @@ func TestPodsAreCountedOnANodeThatClusterAPIHasNotLinked(t *testing.T) {
 			o.g.Expect(pods).To(HaveValue(Equal(row.want)), problem)
 		})
 	}
+}
+
+func TestCountForAChoiceReportsWhatADrainWouldDo(t *testing.T) {
+	o := newOwned(t, undeclared, podOn("a", "build"))
+	o.enter(scaledown.Counting)
+	o.g.Expect(scaledown.ShutdownOf(o.machine)).To(And(HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork)))
 }
 
 func TestHasShutdownStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {

@@ -98,6 +98,7 @@ func (s storedPool) sizeAt(now time.Time) string {
 	r.Init()
 	for range 7 { // Each write would trigger another reconcile.
 		g.Expect(r.Reconcile(s.t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+		g.Expect(fixtures.FinishCounts(s.t.Context(), s.Client)).To(Succeed())
 		if !s.blocksDrains {
 			g.Expect(fixtures.FinishDrains(s.t.Context(), s.Client)).To(Succeed())
 		}

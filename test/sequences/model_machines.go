@@ -140,6 +140,9 @@ func (m *model) advance(o *clusterv1.Machine) {
 	case o.DeletionTimestamp != nil:
 		m.drain(o)
 	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:
+		if !m.setup.ManagerDown && scaledown.ShutdownOf(o).Stage == scaledown.Counting { // The manager still reaches the Node.
+			m.advanceShutdown(o)
+		}
 	case !hasNode && (o.Spec.ProviderID != "" || !m.setup.noBoots):
 		m.joinedAt[o.Name] = cmp.Or(m.joinedAt[o.Name], m.setup.Now)
 		m.edit(o, func(o *clusterv1.Machine) {
@@ -213,7 +216,7 @@ func (m *model) advanceShutdown(o *clusterv1.Machine) {
 	case scaledown.Notified:
 		delete(m.closedAt, o.Name)
 		return
-	case scaledown.Counting:
+	case scaledown.Counting: // The count reports no budget, so that blocked Nodes are still chosen.
 	default:
 		return
 	}

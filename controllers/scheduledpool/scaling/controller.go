@@ -160,7 +160,7 @@ func (r *Reconciler) reconcilePool(ctx context.Context, req ctrl.Request, p pool
 		err = errors.Join(err, reportErr)
 	}
 
-	untilNextChange := requeue.AfterReconcile(started, r.Clock.Now(), d.Until(), d.NoticeExpiry)
+	untilNextChange := requeue.AfterReconcile(started, r.Clock.Now(), d.Until(), d.NoticeExpiry, d.CountDeadline)
 	result = util.LowestNonZeroResult(result, ctrl.Result{RequeueAfter: untilNextChange})
 	// Poll whether the admission policy for take-overs applies.
 	if o.DependsOnPolicy() { // Polling is cheap, because the pools share its result.

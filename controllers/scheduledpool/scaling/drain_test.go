@@ -108,6 +108,7 @@ func (p *closedPool) settle() string {
 			reconcile = p.reconcileMachinePool
 		}
 		p.g.Expect(reconcile(p.t.Context(), request)).Error().NotTo(HaveOccurred())
+		p.g.Expect(FinishCounts(p.t.Context(), p.Client)).To(Succeed())
 	}
 
 	p.g.Expect(p.Client.Get(p.t.Context(), request.NamespacedName, p.pool.Object)).To(Succeed())
@@ -184,7 +185,7 @@ func TestReconcileStartsADrainOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 	booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "lunch"}, Spec: v1alpha1.BookingSpec{ClusterName: "office", Until: metav1.NewTime(Noon.Add(time.Hour))}}
 	p.g.Expect(live.Create(t.Context(), booking)).To(Succeed())
 	p.APIReader = live
-	p.g.Expect(p.settle()).To(Equal("3"))
+	p.g.Expect(p.settle()).To(Equal("3 a:Counting b:Counting c:Counting"))
 
 	p.g.Expect(live.Delete(t.Context(), booking)).To(Succeed())
 	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))

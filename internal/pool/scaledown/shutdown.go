@@ -27,6 +27,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 // ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
@@ -36,7 +37,7 @@ const ShutdownAnnotation = "5spot.finos.org/pool-shutdown"
 type Stage string
 
 const (
-	// Counting means that the Pods on the Node are counted, to find the least busy Nodes of the pool.
+	// Counting means that the Pods on the Node are counted and judged, to find the Nodes whose drain costs the least.
 	Counting Stage = "Counting"
 	// Notified means that the Node has only the taints of shutdownNotice.
 	Notified Stage = "Notified"
@@ -50,13 +51,15 @@ const (
 	Reopening Stage = "Reopening"
 )
 
-// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Drain, Notices,
-// DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
+// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Asked, Drain,
+// Notices, DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
 // cluster cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
 	// Since is the start of the Machine's grace period, in RFC 3339 format. Counts of another period are ignored.
 	Since string `json:"since,omitempty"`
+	// Asked is the start of the stage Counting.
+	Asked time.Time `json:"asked,omitzero"`
 	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
 	Notices []string  `json:"notices,omitempty"`
 	Drain   time.Time `json:"drain,omitzero"`
@@ -73,6 +76,8 @@ type Shutdown struct {
 	Pods *int32 `json:"pods,omitempty"`
 	// Example names one of these Pods.
 	Example string `json:"example,omitempty"`
+	// Effect is the worst that a drain would do to one of these Pods. It is set in the stage Counting.
+	Effect eviction.Effect `json:"effect,omitempty"`
 	// Problem explains why the Node could not be checked or updated.
 	Problem string `json:"problem,omitempty"`
 }

@@ -43,6 +43,8 @@ type Step struct {
 	Shutdowns map[string]scaledown.Shutdown
 	// NoticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
 	NoticeExpiry time.Time
+	// CountDeadline is the time at which the Machines to drain are chosen without the missing counts of their Pods, or zero.
+	CountDeadline time.Time
 	// Condition is the desired ReplicasScheduled condition, or nil to remove it.
 	Condition *metav1.Condition
 }

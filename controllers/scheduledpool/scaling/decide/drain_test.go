@@ -52,7 +52,10 @@ func reportAttempt(f *Fixture, i int, attempt scaledown.Attempt) {
 	shutdown.Drain{Started: f.Now}.SetOn(&f.Machines[i].ObjectMeta)
 }
 
-var drained = scaledown.Attempt{IsOver: true}
+var (
+	drained = scaledown.Attempt{IsOver: true}
+	refused = scaledown.Attempt{IsRefused: true, Message: "Pod team/db: cannot evict pod"}
+)
 
 func TestPoolShrinksByEachMachineThatTheManagerHasDrained(t *testing.T) {
 	g, f := NewWithT(t), poolDrainedByManager(1)

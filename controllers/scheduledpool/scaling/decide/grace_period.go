@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -49,7 +50,7 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 
 	obstacle := o.whyIdleMachinesStay(d)
 	idle := o.planIdleShutdown(d, obstacle == "")
-	d.Shutdowns = idle.shutdowns
+	d.Shutdowns, d.CountDeadline = idle.shutdowns, idle.countDeadline
 	if d.IsDraining() && len(idle.draining) > 0 {
 		d.Condition.Message += " (" + status.JoinTruncated(idle.draining) + ")"
 	}
@@ -102,6 +103,8 @@ type idleShutdown struct {
 	// marking is true if a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
 	// true until each drain has had its first attempt, so that one write removes all empty Nodes.
 	marking bool
+	// countDeadline is the time until which the choice for a drain waits for counts, or zero.
+	countDeadline time.Time
 	// draining names the Machines in that stage.
 	draining []string
 	// waitingFor describes one Machine that is not idle.
@@ -127,10 +130,14 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 	if d.Policy().WhenIdle {
 		surplus = len(members) - int(o.Scheduled.Remaining())
 	}
-	counting := !d.IsDraining() && needsCounting(members, surplus)
 	mayStartDrain := removeIdle || d.ReplicasAfterDrain() == 0 // A drain would only cost Pods if its Machine has to stay.
 
 	plan := idleShutdown{shutdowns: map[string]scaledown.Shutdown{}, unmarked: int32(len(members))}
+	if d.IsDraining() && mayStartDrain {
+		plan.countDeadline = o.countDeadline(members, surplus)
+	}
+	counting := !plan.countDeadline.IsZero() || !d.IsDraining() && needsCounting(members, surplus)
+
 	for i, m := range members {
 		isDue := i < overdue && mayStartDrain
 		leavesEarly := removeIdle && m.isIdle()
@@ -139,7 +146,7 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
 		switch {
 		case counting && m.ranksByPods():
-			next.Stage = scaledown.Counting
+			next = m.countRequest(o.Now)
 		case i >= surplus:
 			if m.Problem != "" {
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
@@ -173,7 +180,7 @@ func (o *Observed) membersInGracePeriod(starts []string) []Member {
 			continue
 		}
 		m.Since = starts[len(starts)-1]
-		m.Pods = nil
+		m.Pods, m.Asked = nil, time.Time{}
 		if m.Stage == scaledown.Draining {
 			m.Stage = scaledown.Closing // It keeps its rank.
 		}

@@ -32,7 +32,8 @@ import (
 func (o *Observed) withNotices(d Step) Step {
 	isDraining := func(m Member) bool { return d.Shutdowns[m.Machine.Name].Stage == scaledown.Draining }
 	members := o.Members()
-	keepsAll := d.KeepsNotices() || d.IsDraining() && !slices.ContainsFunc(members, isDraining)
+	awaitsDrains := !d.CountDeadline.IsZero() || d.IsDraining() && !slices.ContainsFunc(members, isDraining)
+	keepsAll := d.KeepsNotices() || awaitsDrains
 	if !keepsAll {
 		d.Shutdowns = o.chooseNotified(d.Shutdowns, d.Removals)
 	}
@@ -84,7 +85,7 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 		removal, isSurplus := assigned[name]
 		switch {
 		case counting && m.ranksByPods():
-			shutdowns[name] = scaledown.Shutdown{Stage: scaledown.Counting, Since: m.Since}
+			shutdowns[name] = m.countRequest(o.Now)
 		case isSurplus:
 			shutdowns[name] = withNotice(shutdowns[name], removal.Drain, removal.Notices)
 		}

@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
 // Member is a Machine that is not terminating, with its progress toward a shutdown.
@@ -39,7 +40,7 @@ type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
 	// These fields are set by [Observed.sortByRank], if the Node is known.
-	isCordoned, isProtected, hasUnusableNode bool
+	isCordoned, isProtected, needsNoCount, hasUnusableNode bool
 }
 
 // Members returns the Machines that are not terminating.
@@ -118,7 +119,7 @@ func (m Member) rank(why purpose) rank {
 		return unusable
 	case m.Protected || m.isProtected: // The Node has the cluster-autoscaler's scale-down-disabled annotation.
 		return protected
-	case m.Pods == nil:
+	case m.Pods == nil && !m.needsNoCount:
 		return uncounted
 	default:
 		return counted
@@ -126,8 +127,9 @@ func (m Member) rank(why purpose) rank {
 }
 
 // sortByRank puts the Machine to remove first at the front. Within a rank, it prefers the earliest grace period, the most
-// notices, the earliest announced drain, a cordon, the fewest Pods, and then the pool's deletion.order. A cordon has no
-// rank of its own, because the Node would then be chosen before it is known whether it is protected from a scale-down.
+// notices, the earliest announced drain, a cordon, the mildest effect of a drain, the fewest Pods, and then the pool's
+// deletion.order. A cordon has no rank of its own, because the Node would then be chosen before it is known whether it is
+// protected from a scale-down.
 func (o *Observed) sortByRank(members []Member, why purpose) {
 	o.readNodes(members)
 
@@ -138,6 +140,7 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 			cmp.Compare(a.Since, b.Since),
 			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
 			a.Drain.Compare(b.Drain),
+			cmp.Compare(a.effect(), b.effect()),
 			cmp.Compare(a.worth(), b.worth()),
 			o.compareByDeletionOrder(a.Machine, b.Machine),
 		)
@@ -146,12 +149,7 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 
 // compareByDeletionOrder puts first the Machine that Cluster API would delete first. With the order Random, it uses the name.
 func (o *Observed) compareByDeletionOrder(a, b *clusterv1.Machine) int {
-	deployment, isDeployment := o.Pool.Object.(*clusterv1.MachineDeployment)
-	if !isDeployment {
-		return 0
-	}
-
-	switch deployment.Spec.Deletion.Order {
+	switch o.deletionOrder() {
 	case clusterv1.OldestMachineSetDeletionOrder:
 		return a.CreationTimestamp.Compare(b.CreationTimestamp.Time)
 	case clusterv1.NewestMachineSetDeletionOrder:
@@ -159,6 +157,15 @@ func (o *Observed) compareByDeletionOrder(a, b *clusterv1.Machine) int {
 	default:
 		return 0
 	}
+}
+
+// deletionOrder returns Random unless the pool has another order.
+func (o *Observed) deletionOrder() clusterv1.MachineSetDeletionOrder {
+	deployment, isDeployment := o.Pool.Object.(*clusterv1.MachineDeployment)
+	if !isDeployment || deployment.Spec.Deletion.Order == "" {
+		return clusterv1.RandomMachineSetDeletionOrder
+	}
+	return deployment.Spec.Deletion.Order
 }
 
 // readNodes judges the Node of each member as the pool's status does. It reads the protection of a cordoned Node from that
@@ -169,9 +176,23 @@ func (o *Observed) readNodes(members []Member) {
 		node, known := o.CachedNode(m.Machine.Status.NodeRef.Name)
 		if known && m.Machine.Status.NodeRef.IsDefined() {
 			m.isCordoned = node.Spec.Unschedulable && !shutdown.IsProtected(node)
-			m.isProtected = o.Scheduled.IsDraining() && shutdown.IsProtected(node) // A drain does not wait for a count.
+			m.isProtected = o.Scheduled.IsDraining() && shutdown.IsProtected(node) // A drain can start without a count.
+			m.needsNoCount = o.Scheduled.IsDraining() && m.isCordoned
 			m.hasUnusableNode = !workload.IsUsableExceptForCordon(node)
 		}
+	}
+}
+
+// effect orders the Nodes of one rank by what their drain does to their Pods. A cordoned Node goes first whatever it runs,
+// unless its drain has been refused.
+func (m Member) effect() eviction.Effect {
+	switch {
+	case m.Attempt.IsRefused:
+		return eviction.Blocked
+	case m.isCordoned || m.Pods == nil:
+		return eviction.Harmless
+	default:
+		return m.Effect
 	}
 }
 
@@ -181,22 +202,6 @@ func (m Member) worth() int32 {
 		return -1
 	}
 	return ptr.Deref(m.Pods, math.MaxInt32)
-}
-
-// ranksByPods reports whether the place of a Machine depends on what runs on its Node.
-func (m Member) ranksByPods() bool { return m.rank(forTaints) >= counted }
-
-// needsCounting reports whether Pods that have not been counted decide which of the sorted Machines stay. A Machine
-// that cannot be counted is taken for the busiest, so it delays the choice only if no other one has been counted.
-func needsCounting(members []Member, surplus int) bool {
-	keepsSome := surplus > 0 && surplus < len(members)
-	if !keepsSome || !members[surplus-1].ranksByPods() {
-		return false
-	}
-
-	isKnown := func(m Member) bool { return m.rank(forTaints) != uncounted }
-	isPending := func(m Member) bool { return !isKnown(m) && m.Problem == "" }
-	return !slices.ContainsFunc(members, isKnown) || slices.ContainsFunc(members, isPending)
 }
 
 // planMarks returns the stages that make Cluster API delete the right Machines in a scale-down to the given replicas. It
