@@ -63,7 +63,7 @@ func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) stri
 	case annotations.HasPaused(m):
 		return "Machine " + m.Name + " cannot be drained, because it has the annotation " + clusterv1.PausedAnnotation
 	case attempt.IsOver:
-		return "the drain of Machine " + m.Name + " has ended. If the pool is rolling out, it shrinks after the rollout"
+		return "the drain of Machine " + m.Name + " has ended. It stays while a rollout or a delete-machine annotation could make Cluster API delete another Machine instead"
 	default:
 		return strings.TrimSuffix("the manager is draining the Node of Machine "+m.Name+": "+attempt.Message, ": ")
 	}

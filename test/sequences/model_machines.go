@@ -81,7 +81,7 @@ func (m *model) runClusterAPI() {
 		m.put(o)
 	}
 	slices.Reverse(running)
-	slices.SortStableFunc(running, func(a, b *clusterv1.Machine) int { return deletionPriority(b) - deletionPriority(a) })
+	slices.SortStableFunc(running, compareForDeletion)
 	for _, o := range running[:max(len(running)-int(*md.Spec.Replicas), 0)] {
 		m.edit(o, func(o *clusterv1.Machine) {
 			startDrain(o)
@@ -112,6 +112,15 @@ func (m *model) reportPause() {
 	md := m.pool().DeepCopy()
 	conditions.Set(md, paused)
 	m.put(md)
+}
+
+// compareForDeletion puts first the Machine that a MachineSet deletes first. It orders marked Machines by name.
+func compareForDeletion(a, b *clusterv1.Machine) int {
+	order := deletionPriority(b) - deletionPriority(a)
+	if a.Annotations[clusterv1.DeleteMachineAnnotation] != "" && b.Annotations[clusterv1.DeleteMachineAnnotation] != "" {
+		return cmp.Or(order, cmp.Compare(a.Name, b.Name))
+	}
+	return order
 }
 
 func deletionPriority(o *clusterv1.Machine) int {

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -53,6 +54,9 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 	d.Shutdowns, d.CountDeadline = idle.shutdowns, idle.countDeadline
 	if d.IsDraining() && len(idle.draining) > 0 {
 		d.Condition.Message += " (" + status.JoinTruncated(idle.draining) + ")"
+	}
+	if idle.obstacle != "" {
+		d.Condition.Message += ". " + idle.obstacle
 	}
 	if wait := cmp.Or(obstacle, idle.waitingFor); wait != "" {
 		d.Condition.Message += ". " + wait
@@ -100,15 +104,15 @@ type idleShutdown struct {
 	shutdowns map[string]scaledown.Shutdown
 	// unmarked is the number of Machines that are not marked for deletion.
 	unmarked int32
-	// marking is true if a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
+	// marking is true if a change of a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
 	// true until each drain has had its first attempt, so that one write removes all empty Nodes.
 	marking bool
 	// countDeadline is the time until which the choice for a drain waits for counts, or zero.
 	countDeadline time.Time
 	// draining names the Machines in that stage.
 	draining []string
-	// waitingFor describes one Machine that is not idle.
-	waitingFor string
+	// waitingFor describes one Machine that is not idle, and obstacle explains why drained ones stay.
+	waitingFor, obstacle string
 }
 
 // planIdleShutdown closes the surplus Machines, least busy first. It drains those whose grace period has ended, and the
@@ -138,10 +142,17 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 	}
 	counting := !plan.countDeadline.IsZero() || !d.IsDraining() && needsCounting(members, surplus)
 
+	undrainedMark := firstUndrainedMark(members)
 	for i, m := range members {
 		isDue := i < overdue && mayStartDrain
 		leavesEarly := removeIdle && m.isIdle()
 		needsDrain := isDue || leavesEarly || m.Stage == scaledown.Draining
+
+		mayGo := removeIdle && m.isDrained()
+		if mayGo && undrainedMark != "" && undrainedMark < m.Machine.Name {
+			mayGo = false
+			plan.obstacle = "Drained Machines are kept, because Cluster API would first delete Machine " + undrainedMark + ", which has the annotation " + clusterv1.DeleteMachineAnnotation
+		}
 
 		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
 		switch {
@@ -152,10 +163,9 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
 			continue
-		case m.Stage == scaledown.Removing || removeIdle && m.isDrained(): // The Node keeps its taints until the drain.
+		case m.Stage == scaledown.Removing || mayGo: // The Node keeps its taints until the drain.
 			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, Attempt: m.Attempt}
 			plan.unmarked--
-			plan.marking = plan.marking || m.Stage != scaledown.Removing
 		case o.ManagerDrains && needsDrain:
 			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
 			plan.marking = plan.marking || m.awaitsFirstAttempt()
@@ -166,16 +176,26 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 		plan.shutdowns[m.Machine.Name] = next
 		plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 	}
+
+	plan.marking = plan.marking || slices.ContainsFunc(members, func(m Member) bool {
+		return m.isStoredAsRemoving != (plan.shutdowns[m.Machine.Name].Stage == scaledown.Removing)
+	})
 	return plan
 }
 
 // membersInGracePeriod assigns the latest grace period to each member that is in none of the running ones, and
 // discards its outdated Pod count and drain. The members are sorted by name, so that a stale cache does not change a choice.
+// A Machine that is marked for a scale-down counts as draining until the replicas are lowered, so it is judged again.
 func (o *Observed) membersInGracePeriod(starts []string) []Member {
 	members := o.Members()
-	slices.SortFunc(members, func(a, b Member) int { return cmp.Compare(a.Machine.Name, b.Machine.Name) })
+	slices.SortFunc(members, compareByName)
+	pending := o.pendingRemovals()
 	for i := range members {
 		m := &members[i]
+		m.isStoredAsRemoving = m.Stage == scaledown.Removing
+		if _, isLeaving := pending[m.Machine.Name]; m.isStoredAsRemoving && !isLeaving && o.ManagerDrains {
+			m.Stage = scaledown.Draining
+		}
 		if slices.Contains(starts, m.Since) {
 			continue
 		}

@@ -21,7 +21,6 @@ import (
 	"math"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
@@ -39,6 +38,8 @@ import (
 type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
+	// isStoredAsRemoving is set by [Observed.membersInGracePeriod], which can change the stage.
+	isStoredAsRemoving bool
 	// These fields are set by [Observed.sortByRank], if the Node is known.
 	isCordoned, isProtected, needsNoCount, hasUnusableNode bool
 }
@@ -105,7 +106,7 @@ func (m Member) rank(why purpose) rank {
 	switch {
 	case m.Stage == scaledown.Removing:
 		return marked
-	case metav1.HasAnnotation(m.Machine.ObjectMeta, clusterv1.DeleteMachineAnnotation):
+	case m.isMarked():
 		return markedByOthers
 	case m.Stage == scaledown.Draining:
 		return draining
@@ -136,6 +137,7 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 	slices.SortStableFunc(members, func(a, b Member) int {
 		return cmp.Or(
 			cmp.Compare(a.rank(why), b.rank(why)),
+			compareMarked(a, b),
 			cmp.Compare(a.rank(forTaints), b.rank(forTaints)), // Among unusable Nodes, the tainted ones come first.
 			cmp.Compare(a.Since, b.Since),
 			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
@@ -253,6 +255,7 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 func (o *Observed) pendingRemovals() map[string]scaledown.Shutdown {
 	members := o.Members()
 	surplus := len(members) - int(o.Current.Replicas)
+	slices.SortFunc(members, compareByName)
 
 	shutdowns := map[string]scaledown.Shutdown{}
 	for _, m := range members {
