@@ -207,13 +207,20 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime
-	removal := drain.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines)}
+	removal := drain.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines) && !drainsAllNodes(in)}
 	in.ManagerDrains = len(sources) > 0 && scaledown.CountRemaining(machines) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != drain.ByClusterAPI
 	o := decide.Observe(cluster, p, machines, in)
 	o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0 && !r.clusterAPI().IsKnownToDrain(ctx, cluster)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
 	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
 	return o, nil
+}
+
+// drainsAllNodes reports whether the pool is due to go to zero. Cluster API then has no Machines to choose from, even in a rollout.
+func drainsAllNodes(in sizing.Input) bool {
+	in.ManagerDrains = true
+	d := sizing.Decide(in)
+	return d.IsDraining() && d.ReplicasAfterDrain() == 0
 }
 
 // readSources evaluates the schedules of a pool: its ScheduledPools, and the ClusterClass variable named schedule.

@@ -160,6 +160,19 @@ func TestReconcileLeavesARolloutToClusterAPIOnlyIfTheControlPlaneNowAllowsItsDra
 	}
 }
 
+func TestReconcileKeepsTheDrainOfAPoolThatGoesToZeroDuringARollout(t *testing.T) {
+	p := newClosedPool(t, NewFixture(3).MD, Outdate)
+	p.setExternal(true)
+	sp := &v1alpha1.ScheduledPool{}
+	p.g.Expect(p.Client.Get(t.Context(), client.ObjectKey{Name: "hours"}, sp)).To(Succeed())
+	*sp.Spec.Outside.Replicas = 0
+	p.g.Expect(p.Client.Update(t.Context(), sp)).To(Succeed())
+
+	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining c:Draining"))
+	p.g.Expect(FinishDrains(t.Context(), p.Client)).To(Succeed())
+	p.g.Expect(p.settle()).To(HavePrefix("0"))
+}
+
 func TestReconcileReportsTheLossOfInterruptedDrainsUnlessClusterAPIContinuesThem(t *testing.T) {
 	for isExternal, want := range map[bool]string{true: "^$", false: "^Machine a was deleted during its drain.* team/a.* Machine b was .* team/b"} {
 		p := newClosedPool(t, NewFixture(3).MD, unchanged)
