@@ -24,6 +24,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -420,7 +421,8 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	s.blocksDrains = true
 	g.Expect(pool.Of(s.pool).State().ManagerDrains()).To(BeTrue())
 	stored := maps.Clone(s.pool.Annotations)
-	stored[sizing.SavedReplicasAnnotation] = "1" // The release has saved no size for a schedule with both sizes.
+	stored[sizing.SavedReplicasAnnotation] = "1"                                                                                                           // The release has saved no size for a schedule with both sizes.
+	stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], `"}],"managerDrains"`, `","ended":true}],"managerDrains"`, 1) // The release ignores this field.
 
 	started := scaledown.CurrentDrain(machine).Started
 	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
@@ -437,6 +439,7 @@ func TestReconcilerKeepsASurplusHostWhoseDrainAReleaseFoundRefused(t *testing.T)
 	s := loadPool(t, "v0.1.17/draining", machine)
 	s.blocksDrains = true
 	stored := maps.Clone(s.pool.Annotations)
+	stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], `"}],"managerDrains"`, `","ended":true}],"managerDrains"`, 1) // The release ignores this field.
 
 	started := scaledown.CurrentDrain(machine).Started
 	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")

@@ -169,7 +169,9 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 		}
 	}
 
-	progress.RefusedDrain = BlockedDrain(removed)
+	if blocked := BlockedDrain(removed); blocked != "" {
+		progress.RefusedDrain = "Cluster API is draining a deleted Machine, and the next window cannot cancel that: " + blocked
+	}
 	if progress.Surplus > 0 {
 		progress.Removal = cmp.Or(progress.RefusedDrain, deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}

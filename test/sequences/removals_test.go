@@ -95,11 +95,11 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 		act  func(*Sequence)
 		want []string
 	}{
-		"and the autoscaler removes no Node":  {func(s *Sequence) { s.onNode(removeNode, 0) }, []string{"18:00 4", "18:30 3"}},
-		"if its schedule is replaced":         {func(s *Sequence) { s.apply(write{0, gone}, write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
-		"unless the last schedule is deleted": {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4"}},
-		"if another schedule is added":        {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
-		"unless its timeout is edited":        {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
+		"unless the autoscaler removes another Node": {func(s *Sequence) { s.onNode(removeNode, 0) }, []string{"18:00 4", "18:10 3"}},
+		"if its schedule is replaced":                {func(s *Sequence) { s.apply(write{0, gone}, write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
+		"unless the last schedule is deleted":        {func(s *Sequence) { s.apply(write{0, gone}) }, []string{"18:00 4"}},
+		"if another schedule is added":               {func(s *Sequence) { s.apply(write{1, longer}) }, []string{"18:00 4", "18:30 3"}},
+		"unless its timeout is edited":               {func(s *Sequence) { s.apply(write{0, longer}) }, []string{"18:00 4", "19:00 3"}},
 		"if a later scale-down has a shorter timeout": {func(s *Sequence) {
 			s.apply(write{0, gone}, write{1, spec{hours: byDay, inside: exactly(6), outside: exactly(2), drain: drainTimeout}})
 			s.waitUntil("18:12:00")
@@ -228,6 +228,15 @@ func TestBlockedDrainDoesNotCostTheNextWindow(t *testing.T) {
 			NewWithT(t).Expect(verify(t, t, s).last().Summary).To(And(HaveField("ReadyNodes", int32(3)), HaveField("ClosedNodes", int32(0))))
 		})
 	}
+}
+
+func TestPoolWhoseReplicasAreResetDuringADrainShrinksAgainAtTheNextClosing(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, outside: exactly(0)})
+	s.onNode(protectNode, 0)
+	s.waitUntil("19:00:00")
+	s.scale(3)
+	s.waitUntil("18:30:00")
+	expectSizes(t, s, "18:00:00 1", "19:00:00 3", "18:00:00 1")
 }
 
 func TestBlockedDrainDoesNotWithholdTheNoticeOfALaterScaleDown(t *testing.T) {

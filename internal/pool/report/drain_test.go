@@ -117,7 +117,7 @@ func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t 
 	f.now = evening
 	f.apply("0", 0)
 	f.blockDrain(f.machines[0])
-	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*default/db"))
+	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*Cluster API is draining a deleted Machine, and the next window cannot cancel that.*default/db"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.DrainBlockedReason))
 }
 

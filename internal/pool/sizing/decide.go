@@ -237,8 +237,10 @@ func (c situation) follow(s State) State {
 	switch {
 	case c.due:
 		s = c.apply(s)
-	case s.GracePeriod != nil || c.in.Reset: // With Reset, the replicas have fallen back to their default.
+	case c.in.Reset: // The replicas have fallen back to their default.
 		s = c.resize(s)
+	case s.GracePeriod != nil:
+		s = c.continueScaleDown(s)
 	}
 
 	if c.isStartedBelowMinimum(s) { // `kubectl 5spot start` undoes a manual scale-down, even if no new size is due.

@@ -35,8 +35,8 @@ limitations under the License.
 //   - An edit adds, changes or removes a schedule. It is unsettled, and removes nothing, until the schedules have been
 //     unchanged for the settling time.
 //   - Surplus replicas are those that a scale-down is going to remove. They stay for the grace period. A shutdown
-//     notice announces their removal with a taint. If Cluster API would not drain their Nodes, they also stay until the
-//     manager has done that.
+//     notice announces their removal with a taint. They then stay until the manager has drained their Nodes, but others
+//     may already scale the pool.
 //   - A hold narrows the bounds while the first Nodes start, or during a notice.
 //   - An [Obstacle], such as a pause or an invalid schedule, keeps the pool from shrinking. `kubectl 5spot pause`
 //     cancels a grace period. Any other pause freezes the state, as a move or a restore needs.

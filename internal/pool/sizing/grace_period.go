@@ -35,6 +35,8 @@ import (
 type surplus struct {
 	Remaining int32     `json:"remaining"`
 	Start     time.Time `json:"start"`
+	// Ended is true if the period had ended at the manager's last write, so that its replicas only wait for their drain.
+	Ended bool `json:"ended,omitempty"`
 }
 
 // resize gives the pool its wanted size, except for the surplus replicas that must still wait.
@@ -53,18 +55,33 @@ func (c situation) resize(s State) State {
 
 	// Some surplus replicas must still wait.
 	next.seen.Surplus = planSurplus(periods, next.Replicas, c.Remaining(), c.in.Now)
-	start := periods[len(periods)-1].Start
-	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start)
-	keepsSize := !c.due && next.Replicas == s.Replicas
-	if continues && keepsSize { // Bounds that a user has edited during the grace period stay.
-		return next
+	for i, period := range next.seen.Surplus {
+		next.seen.Surplus[i].Ended = !c.in.Now.Before(s.endOf(period))
 	}
 
+	start := periods[len(periods)-1].Start
 	next.GracePeriod = &GracePeriod{Replicas: next.Replicas, Start: start}
-	if next.Bounds.Exist() { // The autoscaler would otherwise replace the Nodes that accept no new Pods.
-		return next.withBounds(Exactly(next.Replicas))
+	continues := s.GracePeriod != nil && s.GracePeriod.Start.Equal(start) && s.endedPeriods() == next.endedPeriods()
+	isScaledDuringDrain := s.endedPeriods() > 0 && s.Replicas != s.GracePeriod.Replicas
+	keepsSize := !c.due && next.Replicas == s.Replicas && !isScaledDuringDrain
+	switch {
+	case continues && keepsSize: // Bounds that a user has edited during the grace period stay.
+		next.GracePeriod = s.GracePeriod
+	case next.Bounds.Exist():
+		next = next.withBounds(c.boundsOfSurplus(next))
 	}
 	return next
+}
+
+// boundsOfSurplus returns the bounds of a pool that still has surplus replicas. The autoscaler must not replace the Nodes
+// that accept no new Pods. It must not remove a Node either, until all grace periods have ended.
+func (g Goal) boundsOfSurplus(s State) Size {
+	bounds := Exactly(s.Replicas)
+	if s.onlyAwaitsDrains() {
+		afterwards := g.withOwnBoundsIfVariableOnly(g.withWantedBoundsAndMinReplicas(s))
+		bounds.Min = min(afterwards.Size().Min, s.Replicas)
+	}
+	return bounds
 }
 
 // afterEndedPeriods lowers the replicas by those whose grace period has ended.
@@ -137,10 +154,14 @@ func (s State) withGracePeriodReset() State {
 	return s
 }
 
-// withMaximumRestored lets the autoscaler add Nodes when a pause cancels a grace period. The minimum stays, so that the
-// pause keeps the Machines. Bounds that a user has edited stay too.
+// withMaximumRestored lets the autoscaler add Nodes when a pause cancels a grace period. The minimum stays at the replicas, so that
+// the pause keeps the Machines. Bounds that a user has edited stay too.
 func (in Input) withMaximumRestored() State {
 	s := in.State
+	if s.onlyAwaitsDrains() && s.Bounds.Exist() && s.Size().Max == s.GracePeriod.Replicas {
+		s.Bounds.Min = s.Bounds.Max
+	}
+
 	isHeld := len(s.runningPeriods()) > 0 && s.Bounds == boundsFor(Exactly(s.GracePeriod.Replicas))
 	daytime := in.Daytime()
 	hasHigherMaximum := daytime.Bounds.Exist() && daytime.Size().Max > s.Size().Max

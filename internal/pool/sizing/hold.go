@@ -184,7 +184,7 @@ func heldDuringNotice(d Decision) State {
 
 	// A user may have scaled the pool above its scheduled size. A rollback must not apply that size again.
 	withinAppliedSize := s.Replicas <= s.appliedSize().Max && s.GracePeriod == nil
-	if s.Replicas > last.Remaining && withinAppliedSize {
+	if s.Replicas > last.Remaining && (withinAppliedSize || s.onlyAwaitsDrains()) {
 		return s.heldAt(s.Replicas, upper, last.Drain, NoticeAnnotation)
 	}
 	return s.heldAt(0, upper, last.Drain, NoticeAnnotation)

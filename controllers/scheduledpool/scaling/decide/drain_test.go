@@ -17,6 +17,7 @@ limitations under the License.
 package decide_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -90,6 +91,7 @@ func TestManagerDrainsOnlyAfterTheGracePeriodOrIfTheNodeIsIdle(t *testing.T) {
 func TestManagersDrainIsCancelled(t *testing.T) {
 	for name, cancel := range map[string]func(*Fixture){
 		"by the next window":     func(f *Fixture) { f.Transition(schedule.On) },
+		"by a scale-up":          func(f *Fixture) { *f.MD.Spec.Replicas = 4 },
 		"by a pause":             func(f *Fixture) { pause.Set(f.MD, pause.Record{By: "anna"}) },
 		"by an invalid schedule": func(f *Fixture) { f.Sources[0].Problem = "unknown time zone" },
 	} {
@@ -97,7 +99,8 @@ func TestManagersDrainIsCancelled(t *testing.T) {
 		f.Settle()
 		reportAttempt(f, 0, drained)
 		cancel(f)
-		NewWithT(t).Expect(f.Settle()).To(Equal("3 a:Reopening b:Reopening"), name)
+		replicas := *f.MD.Spec.Replicas
+		NewWithT(t).Expect(f.Settle()).To(Equal(fmt.Sprint(replicas, " a:Reopening b:Reopening")), name)
 	}
 }
 
