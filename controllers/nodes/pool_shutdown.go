@@ -81,7 +81,8 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sourc
 	in.Cordon = r.cordonOf(ctx, in.Cluster, in.Machine, !isCancelled)
 	isPaused := func(sp *v1alpha1.ScheduledPool) bool { return pause.Forbids(pause.Lifecycle, nil, sp) }
 	pausesDrain := sources.Pool.Object != nil && (pause.Forbids(pause.Lifecycle, nil, sources.Pool) || slices.ContainsFunc(sources.Schedules, isPaused))
-	if in.WantsCordon() && pausesDrain {
+	// A lost cordon shows that the answer of a drain no longer counts, so it is restored only after that has been withdrawn.
+	if in.WantsCordon() && (pausesDrain || state.Attempt.CordonedNode != "") {
 		in.Cordon = nil
 	}
 

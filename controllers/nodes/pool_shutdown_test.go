@@ -102,6 +102,20 @@ func TestCountForAChoiceReportsWhatADrainWouldDo(t *testing.T) {
 	o.g.Expect(scaledown.ShutdownOf(o.machine)).To(And(HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork)))
 }
 
+func TestLostCordonIsRestoredOnlyAfterTheAnswerOfTheDrainIsWithdrawn(t *testing.T) {
+	o := newOwned(t, undeclared)
+	o.enter(scaledown.Draining)
+	answer := func(attempt scaledown.Attempt) {
+		o.edit(o.machine, func() { scaledown.Shutdown{Stage: scaledown.Draining, Attempt: attempt}.SetOn(&o.machine.ObjectMeta) })
+	}
+
+	answer(scaledown.Attempt{IsOver: true, CordonedNode: "a"})
+	o.editNode(func(n *corev1.Node) { n.Spec.Unschedulable = false })
+	o.g.Expect(o.settle().Spec.Unschedulable).To(BeFalse())
+	answer(scaledown.Attempt{})
+	o.g.Expect(o.settle().Spec.Unschedulable).To(BeTrue())
+}
+
 func TestHasShutdownStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {
 	const waiting = clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	for name, row := range map[string]struct {

@@ -424,7 +424,7 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	stored[sizing.SavedReplicasAnnotation] = "1"                                                                                                           // The release has saved no size for a schedule with both sizes.
 	stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], `"}],"managerDrains"`, `","ended":true}],"managerDrains"`, 1) // The release ignores this field.
 
-	started := scaledown.CurrentDrain(machine).Started
+	started := scaledown.Owners{}.Request(machine).Started
 	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
 	g.Expect(s.sizeAt(started.Add(time.Minute))).To(Equal("1"), "an upgrade must not delete the host with its Pod")
 	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
@@ -441,7 +441,7 @@ func TestReconcilerKeepsASurplusHostWhoseDrainAReleaseFoundRefused(t *testing.T)
 	stored := maps.Clone(s.pool.Annotations)
 	stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], `"}],"managerDrains"`, `","ended":true}],"managerDrains"`, 1) // The release ignores this field.
 
-	started := scaledown.CurrentDrain(machine).Started
+	started := scaledown.Owners{}.Request(machine).Started
 	g.Expect(started).NotTo(BeZero(), "an upgrade must not restart the timeout")
 	g.Expect(s.sizeAt(started.Add(time.Minute))).To(Equal("1"), "an upgrade must not delete the host with its Pod")
 	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")

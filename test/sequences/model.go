@@ -119,7 +119,7 @@ func (m *model) restartManager() {
 		Client: c, APIReader: c, Recorder: m.events, Clock: clock.RealClock{}, SettlingTime: SettlingTime, Nodes: m,
 	}
 	m.scaler = scaler.Init()
-	m.drainer = m.newDrainer(c)
+	m.drainer = m.newDrainer(c, scaler)
 	m.reporter = &poolstatus.Reconciler{
 		Client: c, Recorder: m.events, Clock: clock.RealClock{}, VariableEnabled: true,
 		WhyUnschedulable: m.whyUnschedulable, ReadNode: m.readNode, KnownOutage: workloadtest.NoOutage,

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/drains"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	machinedrain "github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -42,9 +43,9 @@ import (
 const drainTimer = "drains"
 
 // newDrainer returns the production controller that drains the Nodes of a pool.
-func (m *model) newDrainer(c client.Client) reconcile.Reconciler {
+func (m *model) newDrainer(c client.Client, scaler *scaling.Reconciler) reconcile.Reconciler {
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
-	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected}
+	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected, Confirm: scaler.ConfirmDrain}
 	r.Drainer.Nodes = connected
 	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
 	return r
@@ -101,7 +102,8 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 	}
 
 	node, _ := m.Cached(client.ObjectKey{}, o.Name)
-	if o.Spec.ProviderID != "" && !progress.Cordon().IsOn(node) {
+	isAnswered := scaledown.ShutdownOf(o).Attempt.CordonedNode != ""
+	if o.Spec.ProviderID != "" && !isAnswered && !progress.Cordon().IsOn(node) {
 		progress.Cordon().SetOn(node)
 		cordoned := m.nodes[o.Name]
 		cordoned.cordon = node.Annotations

@@ -35,6 +35,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
 
@@ -183,11 +184,12 @@ func isMachine(o client.Object) bool {
 }
 
 func wakesScaler(before, after client.Object) bool {
-	switch after.(type) {
+	switch after := after.(type) {
 	case *clusterv1.Machine:
 		return scaledown.MachineChanged().Update(ctrlevent.UpdateEvent{ObjectOld: before, ObjectNew: after})
 	case *v1alpha1.ScheduledPool:
-		return before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations())
+		resumes := conditions.IsTrue(before.(*v1alpha1.ScheduledPool), v1alpha1.PausedCondition) && !conditions.IsTrue(after, v1alpha1.PausedCondition)
+		return resumes || before.GetGeneration() != after.GetGeneration() || !maps.Equal(before.GetAnnotations(), after.GetAnnotations())
 	default:
 		return true
 	}

@@ -59,6 +59,8 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, the Machines of all Clusters are reconciled.
 	WatchFilterValue string
+	// Confirm asks the controller that scales pools whether the drain of a Machine is still due.
+	Confirm func(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (bool, error)
 	// Drainer is set by SetupWithManager.
 	Drainer drain.Drainer
 }

@@ -29,78 +29,65 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // maxAttemptBytes limits the message that an attempt stores on its Machine.
 const maxAttemptBytes = 2048
 
-// drain makes one attempt to drain the Node, and sets its progress and result in desired. The start is stored before the
-// first attempt.
+// drain answers the request for a drain with one attempt, and sets its progress and result in desired.
 func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) (ctrl.Result, error) {
-	if conditions.IsTrue(machine, clusterv1.PausedCondition) { // The drain starts again when Cluster API has noticed the end of the pause.
-		return ctrl.Result{}, nil
-	}
-
-	now := time.Now() // Not r.Clock, because drains are timed in real time, as in Cluster API.
-	now = instants.Latest(now, shutdown.ResumedAt(machine, now))
-	progress := scaledown.CurrentDrain(machine)
-	isPaused, resumedAt, err := r.pauseOfPool(ctx, machine, progress.Started)
-	if isPaused || err != nil { // The end of that pause does not change the Machine.
+	request, err := r.readRequest(ctx, machine)
+	if request.Started.IsZero() || err != nil { // After a pause, the scaler writes a new request.
 		return ctrl.Result{RequeueAfter: drain.PollInterval}, err
 	}
 
 	state := scaledown.ShutdownOf(machine)
-	if progress.Started.IsZero() || progress.Started.Before(resumedAt) {
-		shutdown.Drain{Started: instants.Latest(now, resumedAt)}.SetOn(desired)
+	match, _ := r.Nodes.Find(machine) // The attempt reports an error.
+
+	if state.Attempt.IsOver && !state.Attempt.Ends(request, match.Node) { // The Node is cordoned again only without this answer.
 		state.Attempt = scaledown.Attempt{}
 		state.SetOn(desired)
 		return ctrl.Result{}, nil
 	}
 
-	report := drain.Report{IsOver: true, Progress: progress}
+	report := drain.Report{IsOver: true, Progress: request}
 	if r.Nodes.MayHaveNode(machine) {
-		timeouts := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine)
-		report = r.Drainer.Drain(ctx, drain.Request{Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine), Timeouts: timeouts, Now: now})
+		report = r.Drainer.Drain(ctx, drain.Request{
+			Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine),
+			Timeouts: ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine),
+			Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
+			Confirm:  func(withoutCache bool) (bool, error) { return r.Confirm(ctx, machine, withoutCache) },
+		})
 	}
 	if report.Postponed {
 		return ctrl.Result{RequeueAfter: report.RetryAfter}, nil
 	}
 
 	state.Attempt = attemptOf(report)
+	state.Attempt.Request = report.Progress.Started.UTC()
+	if report.IsOver && match.Node != nil && request.Cordon().IsOn(match.Node) {
+		state.Attempt.CordonedNode = match.Node.Name
+	}
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)
 	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, drain.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
 }
 
-// pauseOfPool reports whether the Machine's pool or one of its ScheduledPools is paused. Otherwise, it returns when the last
-// pause of those ended that existed at the start of the drain.
-func (r *Reconciler) pauseOfPool(ctx context.Context, machine *clusterv1.Machine, drainStart time.Time) (isPaused bool, resumedAt time.Time, err error) {
+// readRequest returns the drain that the scaler has requested, or the zero value.
+func (r *Reconciler) readRequest(ctx context.Context, machine *clusterv1.Machine) (shutdown.Drain, error) {
 	p, found, err := pool.OfMember(ctx, r.Client, machine)
 	if !found {
-		return false, time.Time{}, err
+		return shutdown.Drain{}, err
 	}
 
-	scheduledPools, err := schedules.Schedules(ctx, pool.Indexed(r.Client), p)
-	owners := []shutdown.Owner{p}
-	for _, sp := range scheduledPools {
-		owners = append(owners, sp)
-	}
-
-	for _, o := range owners {
-		isPaused = isPaused || pause.Forbids(pause.Lifecycle, nil, o) || conditions.IsTrue(o, clusterv1.PausedCondition)
-		if o.GetCreationTimestamp().Time.Before(drainStart) {
-			resumedAt = instants.Latest(resumedAt, shutdown.ResumedAt(o, time.Time{}))
-		}
-	}
-	return isPaused, resumedAt, availability.Ignore(err)
+	owners, err := schedules.DrainOwners(ctx, pool.Indexed(r.Client), p)
+	return owners.Request(machine), err
 }
 
 // attemptOf returns the part of a report that is stored on the Machine.
@@ -112,7 +99,10 @@ func attemptOf(report drain.Report) scaledown.Attempt {
 	case lost == nil:
 		return scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI, Message: status.Shorten(report.Handover, maxAttemptBytes)}
 	default:
-		return scaledown.Attempt{IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes)}
+		return scaledown.Attempt{
+			IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes),
+			OtherLossReasons: report.Loss.Reasons[1:], EventMessage: report.Loss.EventMessage,
+		}
 	}
 }
 

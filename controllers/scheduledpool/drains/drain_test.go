@@ -17,7 +17,10 @@ limitations under the License.
 package drains
 
 import (
+	"context"
 	"errors"
+	"fmt"
+	"strings"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -26,6 +29,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -54,6 +58,7 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
 	r := &Reconciler{Client: c, APIReader: c, Nodes: &workload.Nodes{}}
+	r.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return true, nil }
 	r.Drainer.Nodes = r.Nodes
 	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: c, APIReader: c}
 	return r
@@ -67,7 +72,31 @@ func TestReconcileEndsADrainWhenThePodIsGone(t *testing.T) {
 	p.pod.Status.Phase = corev1.PodSucceeded
 	p.g.Expect(p.Client.Status().Update(t.Context(), p.pod)).To(Succeed())
 	p.reconcile()
-	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(Equal(scaledown.Attempt{IsOver: true}))
+	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(Equal(scaledown.Attempt{Request: shutdown.DrainOf(p.machine).Started, IsOver: true, CordonedNode: "a"}))
+
+	p.g.Expect(p.Client.Patch(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}, client.RawPatch(types.MergePatchType, []byte(`{"spec":null}`)))).To(Succeed())
+	p.reconcile()
+	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(BeZero(), "the Node has lost its cordon")
+}
+
+func TestReconcileEvictsNoPodUnlessTheScalerConfirmsTheDrain(t *testing.T) {
+	p := newDrainingPool(t, func(*drainingPool) {})
+	p.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return false, nil }
+	p.reconcile()
+	p.g.Expect(p.pod.DeletionTimestamp).To(BeNil())
+}
+
+func TestAttemptOfKeepsTheWholeLoss(t *testing.T) {
+	var pods []string
+	for i := range 30 {
+		pods = append(pods, fmt.Sprintf("payments/ledger-worker-6d4b75cb6d-%05d", i))
+	}
+
+	remains := shutdown.Remains{Pods: true, Volumes: true, WaitsEndedAt: time.Now()}
+	loss := shutdown.LossOf(shutdown.Timeouts{Pods: time.Minute, Volumes: time.Minute}, &clusterv1.Machine{}, remains, pods)
+	NewWithT(t).Expect(attemptOf(drain.Report{IsOver: true, Loss: loss})).To(And(
+		HaveField("LossReason", v1alpha1.VolumeDetachTimedOutReason), HaveField("OtherLossReasons", ConsistOf(v1alpha1.DrainTimedOutReason)),
+		HaveField("EventMessage", ContainSubstring(strings.Join(pods, ", ")))))
 }
 
 // drainingPool is a pool whose only Machine is in the stage Draining. Its Node runs one Pod.
@@ -91,6 +120,7 @@ func newDrainingPool(t *testing.T, change func(*drainingPool)) *drainingPool {
 	p.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: p.md.Name}
 	p.machine.Status.NodeRef.Name = "a"
 	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&p.machine.ObjectMeta)
+	shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
 	change(p)
 
 	cluster := &clusterv1.Cluster{ObjectMeta: metav1.ObjectMeta{Name: "office"}}
@@ -112,7 +142,7 @@ func (p *drainingPool) reconcile() {
 	}
 }
 
-func TestReconcileEvictsNoPodDuringAPauseAndRestartsTheTimeoutAfterwards(t *testing.T) {
+func TestReconcileEvictsNoPodDuringAPauseOrForARequestFromBeforeIt(t *testing.T) {
 	type owner interface {
 		client.Object
 		conditions.Setter
@@ -124,7 +154,6 @@ func TestReconcileEvictsNoPodDuringAPauseAndRestartsTheTimeoutAfterwards(t *test
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				p := newDrainingPool(t, func(p *drainingPool) {
-					shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
 					ownerOf(p).SetAnnotations(map[string]string{clusterv1.PausedAnnotation: ""})
 				})
 				time.Sleep(2 * time.Hour)
@@ -135,8 +164,12 @@ func TestReconcileEvictsNoPodDuringAPauseAndRestartsTheTimeoutAfterwards(t *test
 				conditions.Set(ownerOf(p), metav1.Condition{Type: clusterv1.PausedCondition, Status: metav1.ConditionFalse, Reason: clusterv1.NotPausedReason})
 				p.g.Expect(p.Client.Update(t.Context(), ownerOf(p))).To(Succeed())
 				p.reconcile()
+				p.g.Expect(p.pod.DeletionTimestamp).To(BeNil())
+
+				shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
+				p.g.Expect(p.Client.Update(t.Context(), p.machine)).To(Succeed())
+				p.reconcile()
 				p.g.Expect(p.pod.DeletionTimestamp).NotTo(BeNil())
-				p.g.Expect(shutdown.DrainOf(p.machine)).To(Satisfy(shutdown.Drain{Started: time.Now()}.Equal))
 			})
 		})
 	}

@@ -22,7 +22,13 @@ import (
 	"slices"
 	"time"
 
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -57,6 +63,36 @@ func (r *Reconciler) confirmInputs(ctx context.Context, o *decide.Observed) erro
 		return errStale
 	}
 	return nil
+}
+
+// plan is the next step for a pool, with its inputs. It is zero if the pool must not be changed.
+type plan struct {
+	observed *decide.Observed
+	step     decide.Step
+}
+
+// ConfirmDrain reports whether the requested drain of a Machine is still due. It decides again, because the stored request
+// can be from last night, and its cancellation can fail. With withoutCache, it also reads the schedules from the API server.
+func (r *Reconciler) ConfirmDrain(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (bool, error) {
+	key := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Labels[clusterv1.MachineDeploymentNameLabel]}
+	current, err := r.plans.Get(ctx, key, memo.Freshness{}, func() (plan, error) {
+		o, err := r.observe(ctx, ctrl.Request{NamespacedName: key}, pool.Of(&clusterv1.MachineDeployment{}))
+		if o == nil {
+			return plan{}, client.IgnoreNotFound(err)
+		}
+		return plan{o, decide.Next(o, time.Now())}, nil
+	})
+	if err != nil || !current.step.WantsDrainOf(machine.Name) {
+		return false, err
+	}
+
+	if withoutCache {
+		err = r.confirmInputs(ctx, current.observed)
+	}
+	if isStale(err) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 // hasSameSpecAndState ignores a changed Booking or override unless it activates or deactivates the schedule.

@@ -89,6 +89,7 @@ type Reconciler struct {
 	}
 
 	confirmations *memo.Requests
+	plans         *memo.Reads[client.ObjectKey, plan]
 	lookups       *risks.Lookups
 	explainer     *stuck.Explainer
 	lastProbe     *lastProbe
@@ -98,6 +99,7 @@ type Reconciler struct {
 // Init creates what the reconciles of all pools share, and returns r. [Reconciler.SetupWithManager] calls it.
 func (r *Reconciler) Init() *Reconciler {
 	r.confirmations = &memo.Requests{}
+	r.plans = &memo.Reads[client.ObjectKey, plan]{}
 	r.lookups = &risks.Lookups{ClusterAPI: r.clusterAPI()}
 	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
@@ -213,6 +215,11 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0 && !r.clusterAPI().IsKnownToDrain(ctx, cluster)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
 	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
+	if o.Scheduled.GracePeriod != nil {
+		if o.DrainOwners, err = schedules.DrainOwners(ctx, r.reader(), p); err != nil {
+			return nil, err
+		}
+	}
 	return o, nil
 }
 

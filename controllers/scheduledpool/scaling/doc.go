@@ -33,6 +33,7 @@ limitations under the License.
 // The [Reconciler] owns all of it. It only saves requests, and can safely be lost in a restart:
 //
 //   - confirmations shares the reads before a removal among the pools of one transition.
+//   - plans shares one decision among the drains of a pool that ask for it at the same time.
 //   - lastProbe keeps the latest check of the admission policy for takeOver.
 //   - risks.Lookups keeps the objects of providers and the manager's Pod for five minutes.
 //   - risks.SizeChecks keeps the dry run of each size to which a pool returns.

@@ -204,6 +204,24 @@ func TestReconcileStartsADrainOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
 }
 
+func TestConfirmDrainDecidesAgainInsteadOfReadingTheStage(t *testing.T) {
+	p := newClosedPool(t, NewFixture(3).MD, unchanged)
+	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
+	machine := p.edit("a", unchanged)
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeTrue())
+	p.g.Expect(p.ConfirmDrain(t.Context(), p.edit("c", unchanged), false)).To(BeFalse())
+
+	live := newClosedPool(t, NewFixture(3).MD, unchanged).Client
+	booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "lunch"}, Spec: v1alpha1.BookingSpec{ClusterName: "office", Until: metav1.NewTime(Noon.Add(time.Hour))}}
+	p.g.Expect(live.Create(t.Context(), booking)).To(Succeed())
+	p.APIReader = live
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(BeTrue())
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeFalse(), "the cache has missed the Booking")
+
+	p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(21 * time.Hour))
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(BeFalse(), "the next window is open")
+}
+
 func TestReconcileGivesARunningDrainTheTimeoutOfAnOverride(t *testing.T) {
 	p := newClosedPool(t, NewFixture(3).MD, unchanged)
 	timeout := func() time.Duration {

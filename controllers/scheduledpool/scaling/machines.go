@@ -62,9 +62,7 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 	var deadlines []time.Time
 	var errs []error
 	for _, m := range o.Members() {
-		desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Machine.Annotations)}
-		decide.SetShutdown(&desired, d.Shutdowns[m.Machine.Name]) // Without an entry, this cancels any shutdown of the Machine.
-		errs = append(errs, r.annotate(ctx, m.Machine, desired.Annotations))
+		errs = append(errs, r.annotate(ctx, m.Machine, o.AnnotationsOf(d, m.Machine, now)))
 	}
 
 	for _, m := range o.Current.ScaledAway(o.Machines) { // The drain limit must not apply to a rollout or a remediation.

@@ -160,7 +160,8 @@ func controlPlaneChanged() predicate.Predicate {
 func scheduledPoolChanged() predicate.Predicate {
 	return updated(func(before, after *v1alpha1.ScheduledPool) bool {
 		pauseChanged := annotations.HasPaused(before) != annotations.HasPaused(after) || pause.Forbids(pause.Upkeep, nil, before) != pause.Forbids(pause.Upkeep, nil, after)
-		return before.Generation != after.Generation || pauseChanged || !equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
+		drainsResume := conditions.IsTrue(before, clusterv1.PausedCondition) && !conditions.IsTrue(after, clusterv1.PausedCondition)
+		return before.Generation != after.Generation || pauseChanged || drainsResume || !equality.Semantic.DeepEqual(before.Status.LastStarts, after.Status.LastStarts)
 	})
 }
 

@@ -196,7 +196,7 @@ func (r *Reconciler) emitScalingEvents(o *decide.Observed, d decide.Step) {
 		r.Recorder.Eventf(o.Pool.Object, corev1.EventTypeNormal, pool.ScaledEvent, "Set the autoscaler bounds to %s: %s", after, causeOf(o, d).Text)
 	}
 
-	for _, loss := range o.LossesOfScaleDown(d) {
+	for _, loss := range o.LossEvents(d) {
 		r.Recorder.Event(o.Pool.Object, corev1.EventTypeWarning, loss.Reason, loss.Message)
 	}
 	for _, handover := range o.HandoversOfScaleDown(d) {

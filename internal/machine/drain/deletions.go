@@ -70,7 +70,7 @@ func (r Request) deleteOverduePods(ctx context.Context, log logr.Logger, v visit
 	done.awaitRecord = len(pods) < len(due)
 
 	if len(pods) > 0 {
-		if err := r.confirm(); err != nil {
+		if err := r.confirm(true); err != nil {
 			return err
 		}
 		done.send(ctx, log, v.remote, pods)

@@ -252,11 +252,11 @@ func TestDrainDeletesAPodOnlyOnceItsNameIsStoredAndTheOwnerAgrees(t *testing.T) 
 		}
 
 		d.Drain(t.Context(), r).Progress.SetOn(&n.machine.ObjectMeta)
-		r.Confirm = func() (bool, error) { return false, nil }
+		r.Confirm = func(bool) (bool, error) { return false, nil }
 		n.g.Expect(d.Drain(t.Context(), r).Postponed).To(BeTrue())
 		n.g.Expect(n.signals).To(BeEmpty())
 
-		r.Confirm = func() (bool, error) { return true, nil }
+		r.Confirm = func(bool) (bool, error) { return true, nil }
 		n.g.Expect(d.Drain(t.Context(), r).TimesOut).To(BeTemporally("==", time.Now().Add(shutdown.TimeToStop)))
 		n.g.Expect(n.signals).To(HaveKey("db"))
 	})

@@ -152,9 +152,9 @@ type Request struct {
 	Timeouts shutdown.Timeouts
 	// Now is the real time.
 	Now time.Time
-	// Confirm reports before the first eviction and before deletions whether the drain is still due. It is nil if that was
-	// confirmed before its start.
-	Confirm func() (bool, error)
+	// Confirm asks the owner whether the drain is still due, in each attempt that finds Pods. withoutCache is true before the
+	// first eviction of a drain, after a restart of the manager, and before deletions.
+	Confirm func(withoutCache bool) (bool, error)
 }
 
 // Drain evicts the Pods that are next in the drain order from a cordoned Node, and checks the volumes. Only an

@@ -128,7 +128,7 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 
 // request has no timeouts.
 func (f *fixture) request() Request {
-	return Request{Cluster: f.cluster, Machine: f.machine, Now: time.Now()}
+	return Request{Cluster: f.cluster, Machine: f.machine, Now: time.Now(), Confirm: func(bool) (bool, error) { return true, nil }}
 }
 
 // overdue returns a request whose drain timeout has expired, and whose wait for volumes has no limit.
@@ -194,13 +194,13 @@ func TestDrainSkipsThePodsThatTheIdleWaitSkips(t *testing.T) {
 	g.Expect(report).To(And(HaveField("IsOver", false), HaveField("Obstacle", ContainSubstring("Pod jobs/web"))))
 }
 
-func TestDrainIsConfirmedOnceAndOnlyBeforeAnEviction(t *testing.T) {
+func TestDrainIsConfirmedOnlyBeforeEvictionsAndOnceWithoutTheCache(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
-	answers := []bool{false, true}
+	var uncached []bool
 	r := f.request()
-	r.Confirm = func() (isDue bool, _ error) {
-		isDue, answers = answers[0], answers[1:]
-		return isDue, nil
+	r.Confirm = func(withoutCache bool) (bool, error) {
+		uncached = append(uncached, withoutCache)
+		return len(uncached) > 1, nil
 	}
 	g.Expect(f.drainer(daemonPod()).Drain(t.Context(), r).IsOver).To(BeTrue())
 
@@ -210,6 +210,7 @@ func TestDrainIsConfirmedOnceAndOnlyBeforeAnEviction(t *testing.T) {
 	for range 2 {
 		g.Expect(d.Drain(t.Context(), r).Obstacle).To(ContainSubstring("jobs/web"))
 	}
+	g.Expect(uncached).To(HaveExactElements(true, true, false))
 }
 
 func TestDrainEvictsTheOtherPodsIfABudgetAsksForARetry(t *testing.T) {
@@ -432,7 +433,7 @@ func TestDrainFailsOnlyTheEvictionThatHangs(t *testing.T) {
 		d := f.drainer(pod("database"), pod("job"), attachedTo("pc-1"), web, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "pc-2"}, Spec: corev1.NodeSpec{Unschedulable: true}})
 
 		d.Drain(t.Context(), f.request())
-		d.Drain(t.Context(), Request{Cluster: f.cluster, Machine: neighbor})
+		d.Drain(t.Context(), Request{Cluster: f.cluster, Machine: neighbor, Confirm: f.request().Confirm})
 		g.Expect(f.evicted).To(HaveKey("web"), "the neighbor is being drained")
 
 		last := d.Drain(t.Context(), f.request())

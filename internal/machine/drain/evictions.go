@@ -97,24 +97,16 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 	return r
 }
 
-// confirm returns an error unless the owner has confirmed the drain once.
+// confirm is like [Request.confirm], and bypasses the cache until the owner has confirmed the drain.
 func (r *round) confirm(request Request) error {
-	if r.isConfirmed {
-		return nil
-	}
-
-	err := request.confirm()
+	err := request.confirm(!r.isConfirmed)
 	r.isConfirmed = err == nil
 	return err
 }
 
 // confirm returns an error unless the owner confirms that the drain is still due.
-func (r Request) confirm() error {
-	if r.Confirm == nil {
-		return nil
-	}
-
-	isDue, err := r.Confirm()
+func (r Request) confirm(withoutCache bool) error {
+	isDue, err := r.Confirm(withoutCache)
 	if !isDue {
 		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
 	}

@@ -72,19 +72,19 @@ type Loss struct {
 	// Reasons has the reason of Failure and all others. Each gets a Warning Event.
 	Reasons []string
 
-	// eventMessage is for the Events and the log, which have more room than the status.
-	eventMessage string
+	// EventMessage is for the Events and the log, which have more room than the status.
+	EventMessage string
 }
 
 // NewLoss returns a loss with at least one reason. The most serious reason comes first.
 func NewLoss(at time.Time, message string, reasons ...string) Loss {
-	return Loss{Failure: status.NewFailedWindow(at, reasons[0], message), Reasons: reasons, eventMessage: status.Message(message)}
+	return Loss{Failure: status.NewFailedWindow(at, reasons[0], message), Reasons: reasons, EventMessage: status.Message(message)}
 }
 
 // Emit emits the Events of the loss.
 func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
 	for _, reason := range l.Reasons {
-		recorder.Event(o, corev1.EventTypeWarning, reason, l.eventMessage)
+		recorder.Event(o, corev1.EventTypeWarning, reason, l.EventMessage)
 	}
 }
 
@@ -129,7 +129,7 @@ func LossOf(t Timeouts, m *clusterv1.Machine, r Remains, running []string) Loss 
 	}
 
 	loss := NewLoss(r.WaitsEndedAt, describe(listEndInStatus), reasons...)
-	loss.eventMessage = describe(listEndInEvent)
+	loss.EventMessage = describe(listEndInEvent)
 	return loss
 }
 

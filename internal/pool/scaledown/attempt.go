@@ -19,14 +19,17 @@ package scaledown
 import (
 	"time"
 
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
-// Attempt is the result of one attempt of the manager to drain a Node.
+// Attempt is the answer to the request for a drain: the result of the manager's latest attempt.
 type Attempt struct {
+	// Request is the start of the drain that is answered.
+	Request time.Time `json:"request,omitzero"`
+	// CordonedNode names the Node if the drain is over and that had its cordon. Without the cordon, it can get new Pods.
+	CordonedNode string `json:"cordonedNode,omitempty"`
 	// IsOver is true if the Machine may be deleted, because its Node is drained or the timeouts have expired.
 	IsOver bool `json:"over,omitempty"`
 	// IsLeftToClusterAPI is true if it is over because Cluster API has to drain the Node.
@@ -38,14 +41,16 @@ type Attempt struct {
 	// Message describes that loss, the failure that has left the drain to Cluster API, or else the Pods and volumes for
 	// which the drain waits.
 	Message string `json:"message,omitempty"`
+	// OtherLossReasons and EventMessage complete the loss for its Events, which have more room than the status.
+	OtherLossReasons []string `json:"otherLossReasons,omitempty"`
+	EventMessage     string   `json:"eventMessage,omitempty"`
 }
 
-// CurrentDrain returns the manager's drain of a Machine, or the zero value. A drain from before a pause of the Machine or
-// a restore does not count, because the Node may have received new Pods.
-func CurrentDrain(m *clusterv1.Machine) shutdown.Drain {
-	stored := shutdown.DrainOf(m)
-	if conditions.IsTrue(m, clusterv1.PausedCondition) || stored.Started.Before(shutdown.ResumedAt(m, time.Time{})) {
-		return shutdown.Drain{}
-	}
-	return stored
+// IsZero reports whether there is no answer yet.
+func (a Attempt) IsZero() bool { return !a.IsOver && !a.IsRefused && a.Message == "" }
+
+// Ends reports whether the answer permits the removal of the Machine. node is the CordonedNode as it is now, or nil if that is unknown.
+func (a Attempt) Ends(request shutdown.Drain, node *corev1.Node) bool {
+	keptCordon := a.CordonedNode == "" || node != nil && request.Cordon().IsOn(node)
+	return a.IsOver && !request.Started.IsZero() && a.Request.Equal(request.Started) && keptCordon
 }

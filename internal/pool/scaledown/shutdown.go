@@ -52,7 +52,7 @@ const (
 )
 
 // Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Asked, Drain,
-// Notices, DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
+// Notices, IsEarly, DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
 // cluster cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
 type Shutdown struct {
 	Stage Stage `json:"stage"`
@@ -63,6 +63,8 @@ type Shutdown struct {
 	// Notices holds the keys of the Node's shutdownNotice taints, and Drain is the time that they announce.
 	Notices []string  `json:"notices,omitempty"`
 	Drain   time.Time `json:"drain,omitzero"`
+	// IsEarly is true if the drain precedes the end of the grace period, because the Node was idle.
+	IsEarly bool `json:"early,omitempty"`
 	// DrainLimit is set in the stage Draining, and on a terminating Machine that a schedule removed.
 	DrainLimit *DrainLimit `json:"drainLimit,omitempty"`
 	// TimedOut is set once the drain has timed out, and holds Cluster API's last report. Pods is then counted during the

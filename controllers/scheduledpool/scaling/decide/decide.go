@@ -41,6 +41,8 @@ type Step struct {
 	Cause string
 	// Shutdowns has an entry for each Machine that takes part in shutdownNotice, shutdownWhenIdle or the manager's drain, by name.
 	Shutdowns map[string]scaledown.Shutdown
+	// NewDrains names the Machines in the stage Draining that need a new request.
+	NewDrains []string
 	// NoticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
 	NoticeExpiry time.Time
 	// CountDeadline is the time at which the Machines to drain are chosen without the missing counts of their Pods, or zero.
@@ -98,7 +100,7 @@ func (o *Observed) markFirst(d Step) Step {
 	if marks != nil {
 		d.State = o.Current
 		d.Claim = false
-		d.Shutdowns = marks
+		d.Shutdowns, d.NewDrains = marks, nil
 	}
 	return d
 }

@@ -49,8 +49,8 @@ func poolDrainedByManager(outside int32) *Fixture {
 func reportAttempt(f *Fixture, i int, attempt scaledown.Attempt) {
 	state := scaledown.ShutdownOf(&f.Machines[i])
 	state.Attempt = attempt
+	state.Attempt.Request = shutdown.DrainOf(&f.Machines[i]).Started
 	state.SetOn(&f.Machines[i].ObjectMeta)
-	shutdown.Drain{Started: f.Now}.SetOn(&f.Machines[i].ObjectMeta)
 }
 
 var (

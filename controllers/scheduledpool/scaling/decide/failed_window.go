@@ -158,7 +158,7 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return windowFailed(status.NewFailedWindow(realNow, v1alpha1.NodeMissingReason, unseen))
 	}
 
-	losses := o.LossesOfScaleDown(d)
+	losses := o.lossesOfScaleDown(d)
 	if len(losses) > 0 {
 		return windowFailed(status.NewFailedWindow(realNow, losses[0].Reason, losses[0].Message))
 	}
@@ -193,7 +193,7 @@ func (o *Observed) pendingLossOfDrains() *metav1.Condition {
 			continue
 		}
 
-		failed := windowFailed(scaledown.CurrentDrain(m.Machine).LossOfGivenUpPods(m.Machine))
+		failed := windowFailed(o.DrainOwners.Request(m.Machine).LossOfGivenUpPods(m.Machine))
 		if failed != nil {
 			failed.Status = metav1.ConditionUnknown
 			return failed
@@ -275,9 +275,9 @@ func (o *Observed) scheduledFor(realNow time.Time) time.Duration {
 	return min(realNow.Sub(c.LastTransitionTime.Time), realNow.Sub(shutdown.ResumedAt(o.Pool, realNow)))
 }
 
-// LossesOfScaleDown returns what a step loses by lowering the replicas, because the manager's drain has timed out. Lost
+// lossesOfScaleDown returns what a step loses by lowering the replicas, because the manager's drain has timed out. Lost
 // volumes come first.
-func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
+func (o *Observed) lossesOfScaleDown(d Step) (losses []*status.Problem) {
 	for _, m := range o.membersWithLosses(d) {
 		position := len(losses)
 		if m.Attempt.LossReason == v1alpha1.VolumeDetachTimedOutReason {
@@ -286,6 +286,16 @@ func (o *Observed) LossesOfScaleDown(d Step) (losses []*status.Problem) {
 		losses = slices.Insert(losses, position, status.NewProblem(m.Attempt.LossReason, m.Attempt.Message))
 	}
 	return losses
+}
+
+// LossEvents returns the Warning Events about what a step loses by lowering the replicas, one for each reason of each Machine.
+func (o *Observed) LossEvents(d Step) (events []status.Problem) {
+	for _, m := range o.membersWithLosses(d) {
+		for _, reason := range slices.Concat([]string{m.Attempt.LossReason}, m.Attempt.OtherLossReasons) {
+			events = append(events, status.Problem{Reason: reason, Message: cmp.Or(m.Attempt.EventMessage, m.Attempt.Message)})
+		}
+	}
+	return events
 }
 
 // HandoversOfScaleDown explains each drain that a step leaves to Cluster API because the manager has failed.

@@ -49,9 +49,10 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 		return d
 	}
 
-	obstacle := o.whyIdleMachinesStay(d)
-	idle := o.planIdleShutdown(d, obstacle == "")
-	d.Shutdowns, d.CountDeadline = idle.shutdowns, idle.countDeadline
+	members := o.membersInGracePeriod(d.GraceStarts())
+	obstacle := o.whyIdleMachinesStay(d, members)
+	idle := o.planIdleShutdown(d, members, obstacle == "")
+	d.Shutdowns, d.NewDrains, d.CountDeadline = idle.shutdowns, idle.newDrains, idle.countDeadline
 	if d.IsDraining() && len(idle.draining) > 0 {
 		d.Condition.Message += " (" + status.JoinTruncated(idle.draining) + ")"
 	}
@@ -73,9 +74,9 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 }
 
 // whyIdleMachinesStay explains why no idle or drained Machine can be removed now, or returns "".
-func (o *Observed) whyIdleMachinesStay(d Step) string {
+func (o *Observed) whyIdleMachinesStay(d Step, members []Member) string {
 	switch {
-	case o.Pool.IsRollingOut(o.Machines) && !o.hasDrainedAllNodes(d):
+	case o.Pool.IsRollingOut(o.Machines) && !hasDrainedAllNodes(d, members):
 		return "Machines are kept during the rollout, because Cluster API might delete a busy one instead"
 	case d.Replicas > d.GracePeriod.Replicas && !d.IsDraining():
 		return "Idle Machines are kept, because a user or another controller scaled the pool up"
@@ -85,19 +86,13 @@ func (o *Observed) whyIdleMachinesStay(d Step) string {
 }
 
 // hasDrainedAllNodes reports whether the pool is ready to go to zero, so that Cluster API cannot choose a wrong Machine.
-func (o *Observed) hasDrainedAllNodes(d Step) bool {
+func hasDrainedAllNodes(d Step, members []Member) bool {
 	mayBeBusy := func(m Member) bool { return m.Stage != scaledown.Removing && !m.isDrained() }
-	return d.IsDraining() && d.ReplicasAfterDrain() == 0 && !slices.ContainsFunc(o.Members(), mayBeBusy)
+	return d.IsDraining() && d.ReplicasAfterDrain() == 0 && !slices.ContainsFunc(members, mayBeBusy)
 }
 
 // isIdle needs a count even for a Machine without a nodeRef, because its host can have joined without a providerID.
 func (m Member) isIdle() bool { return m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0 }
-
-func (m Member) isDrained() bool {
-	return m.Stage == scaledown.Draining && m.Attempt.IsOver && !scaledown.CurrentDrain(m.Machine).Started.IsZero()
-}
-
-func (m Member) awaitsFirstAttempt() bool { return m.Attempt == scaledown.Attempt{} && m.Problem == "" }
 
 // idleShutdown is the next step of shutdownWhenIdle and of the manager's drain.
 type idleShutdown struct {
@@ -109,16 +104,15 @@ type idleShutdown struct {
 	marking bool
 	// countDeadline is the time until which the choice for a drain waits for counts, or zero.
 	countDeadline time.Time
-	// draining names the Machines in that stage.
-	draining []string
+	// draining names the Machines in that stage, and newDrains those of them that need a request.
+	draining, newDrains []string
 	// waitingFor describes one Machine that is not idle, and obstacle explains why drained ones stay.
 	waitingFor, obstacle string
 }
 
 // planIdleShutdown closes the surplus Machines, least busy first. It drains those whose grace period has ended, and the
 // idle ones, whose volumes may not have detached yet. It marks the drained ones for deletion if removeIdle is true.
-func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
-	members := o.membersInGracePeriod(d.GraceStarts())
+func (o *Observed) planIdleShutdown(d Step, members []Member, removeIdle bool) idleShutdown {
 	why := forTaints
 	if d.IsDraining() || removeIdle && slices.ContainsFunc(members, Member.isIdle) {
 		why = forRemoval
@@ -144,11 +138,11 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 
 	undrainedMark := firstUndrainedMark(members)
 	for i, m := range members {
-		isDue := i < overdue && mayStartDrain
-		leavesEarly := removeIdle && m.isIdle()
-		needsDrain := isDue || leavesEarly || m.Stage == scaledown.Draining
+		isDue := i < overdue && (mayStartDrain || m.Stage == scaledown.Draining)
+		leavesEarly := removeIdle && m.isIdle() || m.isDrainedEarly()
+		needsDrain := isDue || leavesEarly
 
-		mayGo := removeIdle && m.isDrained()
+		mayGo := needsDrain && removeIdle && m.isDrained()
 		if mayGo && undrainedMark != "" && undrainedMark < m.Machine.Name {
 			mayGo = false
 			plan.obstacle = "Drained Machines are kept, because Cluster API would first delete Machine " + undrainedMark + ", which has the annotation " + clusterv1.DeleteMachineAnnotation
@@ -164,10 +158,13 @@ func (o *Observed) planIdleShutdown(d Step, removeIdle bool) idleShutdown {
 			}
 			continue
 		case m.Stage == scaledown.Removing || mayGo: // The Node keeps its taints until the drain.
-			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, Attempt: m.Attempt}
+			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, IsEarly: m.IsEarly, Attempt: m.Attempt}
 			plan.unmarked--
 		case o.ManagerDrains && needsDrain:
-			next = scaledown.Shutdown{Stage: scaledown.Draining, Since: m.Since, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
+			next = drainStage(d, m, !isDue)
+			if m.Stage != scaledown.Draining || m.needsRequest {
+				plan.newDrains = append(plan.newDrains, m.Machine.Name)
+			}
 			plan.marking = plan.marking || m.awaitsFirstAttempt()
 			plan.draining = append(plan.draining, m.Machine.Name)
 		case !d.Policy().WhenIdle: // Its drain must wait.
@@ -196,14 +193,17 @@ func (o *Observed) membersInGracePeriod(starts []string) []Member {
 		if _, isLeaving := pending[m.Machine.Name]; m.isStoredAsRemoving && !isLeaving && o.ManagerDrains {
 			m.Stage = scaledown.Draining
 		}
+		if m.Stage == scaledown.Draining && m.Since < starts[0] { // The drain belongs to an earlier closing.
+			m.Stage, m.Attempt = scaledown.Closing, scaledown.Attempt{} // It keeps its rank.
+		}
+		if m.Stage == scaledown.Draining {
+			o.reviewDrain(m)
+		}
 		if slices.Contains(starts, m.Since) {
 			continue
 		}
 		m.Since = starts[len(starts)-1]
 		m.Pods, m.Asked = nil, time.Time{}
-		if m.Stage == scaledown.Draining {
-			m.Stage = scaledown.Closing // It keeps its rank.
-		}
 		if !annotations.HasPaused(m.Machine) {
 			m.Problem = ""
 		}

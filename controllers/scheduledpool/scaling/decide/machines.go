@@ -17,7 +17,9 @@ limitations under the License.
 package decide
 
 import (
+	"maps"
 	"slices"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -43,17 +45,34 @@ func (o *Observed) StartsDrain(d Step) bool {
 	})
 }
 
-// SetShutdown moves a Machine to another stage, which discards its Pod count and the result of its drain. Without a
-// stage, a Machine that took part in a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
-func SetShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
+// WantsDrainOf reports whether the drain that is requested for a Machine is still due.
+func (d Step) WantsDrainOf(machine string) bool {
+	isCertain := d.Obstacle == nil && !d.Waiting
+	return isCertain && d.Shutdowns[machine].Stage == scaledown.Draining && !slices.Contains(d.NewDrains, machine)
+}
+
+// AnnotationsOf returns the annotations that a step gives a Machine. If the step has no stage for it, they cancel any shutdown.
+func (o *Observed) AnnotationsOf(d Step, m *clusterv1.Machine, realNow time.Time) map[string]string {
+	desired := &metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
+	setShutdown(desired, d.Shutdowns[m.Name])
+	if slices.Contains(d.NewDrains, m.Name) {
+		o.DrainOwners.NewRequest(m, realNow).SetOn(desired)
+	}
+	return desired.Annotations
+}
+
+// setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that took part in
+// a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
+func setShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 	current := scaledown.ShutdownOf(machine)
 	if desired.Stage == "" && current.Stage != "" {
 		desired.Stage = scaledown.Reopening
 	}
 
-	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since && equality.Semantic.DeepEqual(desired.DrainLimit, current.DrainLimit)
+	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since && desired.IsEarly == current.IsEarly
+	keepsDrain := equality.Semantic.DeepEqual(desired.DrainLimit, current.DrainLimit) && desired.Attempt.IsZero() == current.Attempt.IsZero()
 	keepsNotice := desired.Drain.Equal(current.Drain) && slices.Equal(desired.Notices, current.Notices)
-	if !keepsStage || !keepsNotice {
+	if !keepsStage || !keepsDrain || !keepsNotice {
 		desired.SetOn(machine)
 	}
 

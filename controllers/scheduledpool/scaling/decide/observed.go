@@ -24,6 +24,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
@@ -37,6 +38,8 @@ type Observed struct {
 	Now      time.Time
 	// CachedNode returns a Node of the workload cluster if it is known.
 	CachedNode func(name string) (node *corev1.Node, known bool)
+	// DrainOwners is only needed during a scale-down.
+	DrainOwners scaledown.Owners
 
 	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other
 	// owners of the size and to idle Machines, and target is its Target.

@@ -38,8 +38,8 @@ import (
 type Member struct {
 	Machine *clusterv1.Machine
 	scaledown.Shutdown
-	// isStoredAsRemoving is set by [Observed.membersInGracePeriod], which can change the stage.
-	isStoredAsRemoving bool
+	// These fields are set by [Observed.membersInGracePeriod], which can change the stage.
+	isStoredAsRemoving, needsRequest bool
 	// These fields are set by [Observed.sortByRank], if the Node is known.
 	isCordoned, isProtected, needsNoCount, hasUnusableNode bool
 }
@@ -81,6 +81,7 @@ const (
 	marked rank = iota
 	markedByOthers
 	draining
+	drainingEarly
 	unusableAtRemoval
 	closing
 	notified
@@ -108,8 +109,10 @@ func (m Member) rank(why purpose) rank {
 		return marked
 	case m.isMarked():
 		return markedByOthers
-	case m.Stage == scaledown.Draining:
+	case m.Stage == scaledown.Draining && !m.IsEarly:
 		return draining
+	case m.Stage == scaledown.Draining:
+		return drainingEarly
 	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
 	case m.Stage == scaledown.Closing:
@@ -229,6 +232,11 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 		hasBegunShutdown := m.Stage != "" && m.Stage != scaledown.Reopening
 		acceptsPods := !m.isCordoned && !m.isUnusable() // sortByRank ignores the cordon of a Node with scale-down-disabled.
 		goesFirst := hasBegunShutdown || !acceptsPods
+
+		if m.Attempt.IsOver { // Cluster API must drain the Node again if this answer no longer counts.
+			o.reviewDrain(&m)
+			needsWrite = needsWrite || !m.Attempt.IsOver
+		}
 
 		next := m.Shutdown
 		switch {
