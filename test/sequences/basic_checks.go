@@ -35,6 +35,7 @@ type change struct{ before, now Moment }
 // checkBasics returns the first violation of a basic check, with the steps that led to it.
 func (trace Trace) checkBasics() error {
 	var settledAt time.Time
+	hadTimeout := false
 	for i := 1; i < len(trace); i++ {
 		c := change{trace[i-1], trace[i]}
 		isDelayed := c.before.wish().frozen && c.before.Now.Before(settledAt)
@@ -44,7 +45,11 @@ func (trace Trace) checkBasics() error {
 
 		checks := []func(change) string{onlySchedulesShrinkThePool, usableNodesStay}
 		if !c.now.Now.Before(settledAt) { // An edit takes effect when it has settled.
-			checks = append(checks, closingNeverCostsTheNextWindow)
+			checks = append(checks, closingNeverCostsTheNextWindow, noEvictionWithoutASurplus)
+		}
+		hadTimeout = hadTimeout || c.now.longest().drain > 0
+		if !hadTimeout {
+			checks = append(checks, protectedPodsKeepTheirMachines)
 		}
 		for _, find := range checks {
 			if violation := find(c); violation != "" {

@@ -50,7 +50,8 @@ type check struct {
 //     unless the pool has takeOver or a hibernation schedule.
 //   - Gates need evidence: Aether's taint has no deadline. A Node stays gated while the manager cannot read its Ready
 //     Pods again.
-//   - It converges: Users and the autoscaler can scale a pool between transitions.
+//   - It converges: Users and the autoscaler can scale a pool between transitions. A drained Machine waits for a
+//     blocked one that Cluster API could delete in its place.
 //   - Status is true: If a pool has only the ClusterClass variable, only a metric and an alert report its missing
 //     Nodes.
 //   - A closing never costs the next window: An edit that opens a window can cancel a drain only after it has
@@ -63,6 +64,7 @@ var (
 		{"Bookings only add", bookingsRestoreTheMinimum},
 		{"work is protected", workIsProtected},
 		{"work is protected", removedNodesHadNotice},
+		{"evictions need a due closing", noEvictionForACancelledDrain},
 		{"no accidental removal", controlPlanesAreLeftAlone},
 		{"sizes are not lost", noOutdatedSize},
 		{"taints have one owner", pausedNodesKeepWorking},
@@ -177,7 +179,7 @@ func noOutdatedSize(h *history) string {
 func transitionsDoNotWait(h *history) string {
 	hasGrace := h.now.longest().grace > 0 || h.now.Scheduled == sizing.GracePeriodReason
 	switch {
-	case h.wish.frozen || h.scaledByHand:
+	case h.wish.frozen || h.scaledByHand || h.now.event == failScaleDowns:
 	case !h.wish.explicit && slices.ContainsFunc(h.intended, func(s Setup) bool { return s.wish().explicit }):
 	case h.now.Replicas < h.wish.size.Min:
 		return "growth waits"
@@ -230,12 +232,17 @@ func itConverges(h *history) string {
 	return ""
 }
 
-// blockedDrains returns how many of the manager's drains wait for a Pod or a volume.
+// blockedDrains returns how many of the manager's drains wait for a Pod or a volume, or for a waiting Machine that Cluster
+// API could delete in their place. That is a marked one with an earlier name, or any during a rollout.
 func (h *history) blockedDrains() (count int32) {
-	for _, m := range h.now.machines {
-		if m.draining && (h.now.isBlocked(m) || m.detaching) {
+	waits := func(m machine) bool { return m.draining && (h.now.isBlocked(m) || m.detaching) }
+	rollsOut := slices.ContainsFunc(h.now.machines, func(m machine) bool { return m.outdated })
+	isHeld := rollsOut && slices.ContainsFunc(h.now.machines, waits)
+	for _, m := range h.now.machines { // The order is that of the names.
+		if waits(m) || m.draining && isHeld {
 			count++
 		}
+		isHeld = isHeld || waits(m) && m.markedByOthers
 	}
 	return count
 }

@@ -142,6 +142,7 @@ func (m *model) nextTimer(limit time.Time) time.Time {
 func (m *model) perform(ctx context.Context, a Action) error {
 	<-time.After(time.Until(a.Now))
 	err := m.user.Perform(ctx, m.setup, a)
+	isStart := m.setup.ManagerDown && !a.ManagerDown
 	if m.setup.ManagerDown != a.ManagerDown || m.setup.unreadable != a.unreadable { // After either change, the manager reconciles every object.
 		m.restartManager()
 	}
@@ -160,6 +161,10 @@ func (m *model) perform(ctx context.Context, a Action) error {
 		err = errors.Join(err, m.reconcile(ctx, m.scaler, modelName, true))
 		m.scalerDue = true // The cache catches up.
 	}
+	if isStart { // The controllers start in any order, and this is the worst one.
+		err = errors.Join(err, m.attemptDrains(ctx))
+	}
+	m.rejectsScaleDown = a.event == failScaleDowns
 	err = errors.Join(err, m.converge(ctx))
 	m.scaledByOthers = m.scaledByOthers && a.clusterPaused
 	seen, readErr := m.user.Observe(ctx)
@@ -245,6 +250,9 @@ func (m *model) reconcile(ctx context.Context, r reconcile.Reconciler, name stri
 	result, err := r.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKey{Namespace: m.user.Namespace, Name: name}})
 	if errors.Is(err, errInjected) {
 		return m.reconcile(ctx, r, name, true)
+	}
+	if errors.Is(err, errRejected) { // The next action stops the manager before it retries.
+		return nil
 	}
 	if delete(m.timers, name); result.RequeueAfter > 0 {
 		m.timers[name] = m.setup.Now.Add(result.RequeueAfter)

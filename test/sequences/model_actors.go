@@ -52,6 +52,10 @@ func (m *model) inject(a Action) Size {
 		m.editAll(m.pick(a.node, ""), annotate(gatedAnnotation))
 	case cordonNode:
 		m.editAll(m.pick(a.node, ""), annotate(cordonedAnnotation))
+	case markNode:
+		m.editAll(m.pick(a.node, ""), annotate(clusterv1.DeleteMachineAnnotation))
+	case uncordonNodes:
+		m.uncordonAll()
 	case attachVolume:
 		m.editAll(m.pick(a.node, ""), withVolume)
 	case failNode:

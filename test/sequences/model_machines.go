@@ -209,7 +209,7 @@ func (m *model) wakeBy(timer string, due time.Time) {
 
 func (m *model) advanceShutdown(o *clusterv1.Machine) {
 	state, pods := scaledown.ShutdownOf(o), int32(0)
-	if m.setup.Busy && o.Annotations[idleAnnotation] == "" || m.hasProtectedPod(o) {
+	if m.isBusy(o) || m.hasProtectedPod(o) {
 		pods = 1
 	}
 	switch state.Stage {

@@ -64,7 +64,10 @@ func (m *model) runDrainer(ctx context.Context) error {
 	if m.setup.ManagerDown || m.scalerDue {
 		return nil
 	}
+	return m.attemptDrains(ctx)
+}
 
+func (m *model) attemptDrains(ctx context.Context) error {
 	for _, o := range m.machines() {
 		if !needsDrainer(o) {
 			continue
@@ -72,7 +75,7 @@ func (m *model) runDrainer(ctx context.Context) error {
 		m.writeCordon(o)
 		_, err := m.drainer.Reconcile(ctx, ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o)})
 		if errors.Is(err, errInjected) {
-			return m.runDrainer(ctx)
+			return m.attemptDrains(ctx)
 		}
 		if err != nil {
 			return err
@@ -112,6 +115,16 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 	}
 }
 
+// uncordonAll removes the manager's cordons from the Nodes of running Machines, which then get their Pods back.
+func (m *model) uncordonAll() {
+	for _, o := range m.machines() {
+		if o.DeletionTimestamp == nil {
+			m.nodes[o.Name] = hostNode{}
+		}
+	}
+	m.version++
+}
+
 // hostNode is the part of a Node that a drain changes.
 type hostNode struct {
 	// cordon holds the annotations of the manager's cordon, or nil.
@@ -125,6 +138,10 @@ type hostNode struct {
 func (m *model) hasProtectedPod(o *clusterv1.Machine) bool {
 	hasBudget := m.setup.drainsBlocked || o.Annotations[protectedAnnotation] != ""
 	return hasBudget && o.Spec.ProviderID != "" && !m.nodes[o.Name].isEmpty
+}
+
+func (m *model) isBusy(o *clusterv1.Machine) bool {
+	return m.setup.Busy && o.Annotations[idleAnnotation] == ""
 }
 
 // workloadCluster serves the requests of a drain. Each host has a Node of the Machine's name, which runs one Pod of that
@@ -192,6 +209,7 @@ type evictions struct {
 func (e evictions) Create(_ context.Context, pod, _ client.Object, _ ...client.SubResourceCreateOption) error {
 	m := e.cluster.model
 	m.losses.askedForEviction = true
+	m.losses.askedBusyPod = m.losses.askedBusyPod || m.isBusy(e.cluster.host(pod.GetName()))
 	if m.hasProtectedPod(e.cluster.host(pod.GetName())) {
 		return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
 	}

@@ -204,7 +204,8 @@ func busyNodesHadTheirGracePeriod(h *history) string {
 	}
 	grace := max(slices.Max(h.hadGrace[:]), h.now.longest().grace)
 	busy := slices.DeleteFunc(h.chosen(), func(m machine) bool { return m.idle })
-	lowest := max(int(h.startingReplicas()-h.before.drainingNodes())-len(busy), 0)
+	reopened := slices.DeleteFunc(slices.Clone(h.before.machines), func(m machine) bool { return !m.draining || !h.now.machine(m.uid).isKept() })
+	lowest := max(int(h.startingReplicas()-h.before.drainingNodes())+len(reopened)-len(busy), 0)
 	had := min(h.now.Now.Sub(h.tooLargeSince), h.now.Now.Sub(h.replicas[lowest].wanted))
 	if len(busy) > 0 && had < grace {
 		return "a busy Machine was removed before the end of its grace period"

@@ -89,3 +89,7 @@ func TestSequences(t *testing.T) {
 func TestSequencesWithTakeOver(t *testing.T) {
 	property.CheckSequences(t, sequenceCount, func(rt *rapid.T) { verify(t, rt, generateWithTakeOver(rt)) })
 }
+
+func TestSequencesDuringBlockedDrains(t *testing.T) {
+	property.CheckSequences(t, sequenceCount/5, func(rt *rapid.T) { verify(t, rt, generateBlockedDrains(rt)) })
+}

@@ -157,6 +157,9 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 		m := &machines.Items[i]
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
 		progress := scaledown.ShutdownOf(m)
+		if progress.Stage == scaledown.Removing && progress.Attempt.IsOver { // Its drain lasts until the replicas are lowered.
+			progress.Stage = scaledown.Draining
+		}
 		s.machines = append(s.machines, machine{
 			uid:              m.UID,
 			terminating:      m.DeletionTimestamp != nil,
@@ -233,8 +236,9 @@ type losses struct {
 	// leftVolume is true if a volume was still attached. endedVolumeWait is true if the manager ended that wait, and
 	// leftPodWithVolume if it had also ended the drain.
 	leftVolume, endedVolumeWait, leftPodWithVolume bool
-	// askedForEviction is true if the manager has requested an eviction, with or without success.
-	askedForEviction bool
+	// askedForEviction is true if the manager has requested an eviction, with or without success. askedBusyPod is true if
+	// that Pod has kept its Node from being idle.
+	askedForEviction, askedBusyPod bool
 }
 
 // Trace is the record of a sequence. It has a moment for each action and for each timer of the manager.

@@ -60,6 +60,9 @@ const (
 	dropStatus
 	labelControlPlane
 	applyManifest
+	markNode
+	uncordonNodes
+	failScaleDowns
 )
 
 // Sequence is a pool and the actions that happen to it.
@@ -194,6 +197,7 @@ var nodeEvents = map[event]string{
 	failNode:     "Node %d fails",
 	gateNode:     "Node %d is gated",
 	cordonNode:   "cordon Node %d",
+	markNode:     "mark the Machine of Node %d for deletion",
 	attachVolume: "attach a volume that never detaches to Node %d",
 	protectNode:  "block the drain of Node %d with a disruption budget",
 }

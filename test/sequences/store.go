@@ -60,12 +60,15 @@ type store struct {
 	// before the last change of its annotations.
 	failNext        bool
 	stale, previous client.Object
+	// rejectsScaleDown makes each write fail that lowers the replicas.
+	rejectsScaleDown bool
 	// policyMissing simulates a missing takeOver admission policy, so the manager's dry run comes back unchanged.
 	policyMissing bool
 }
 
 var (
 	errInjected = errors.New("the API server is unavailable")
+	errRejected = errors.New("a webhook rejects the scale-down")
 	errNotFound = apierrors.NewNotFound(schema.GroupResource{}, "")
 	errConflict = apierrors.NewConflict(schema.GroupResource{}, "", errors.New("the object has been modified"))
 
@@ -231,7 +234,11 @@ func (s *store) Patch(_ context.Context, o client.Object, _ client.Patch, option
 		return nil
 	}
 	if partial, ok := o.(runtime.Unstructured); ok {
-		o = s.mergeIntoPool(partial.UnstructuredContent())
+		md := s.mergeIntoPool(partial.UnstructuredContent())
+		if s.rejectsScaleDown && *md.Spec.Replicas < *s.pool().Spec.Replicas {
+			return errRejected
+		}
+		o = md
 	}
 	switch i := s.find(o, o.GetName()); {
 	case s.failNext:
@@ -252,7 +259,7 @@ func (s *store) Apply(ctx context.Context, o runtime.ApplyConfiguration, _ ...cl
 	return s.Patch(ctx, o.(client.Object), client.Merge)
 }
 
-func (s *store) mergeIntoPool(content map[string]any) client.Object {
+func (s *store) mergeIntoPool(content map[string]any) *clusterv1.MachineDeployment {
 	md, metadata := s.pool().DeepCopy(), content["metadata"].(map[string]any)
 	md.ResourceVersion, *md.Spec.Replicas = metadata["resourceVersion"].(string), int32(content["spec"].(map[string]any)["replicas"].(int64))
 	for key, value := range metadata["annotations"].(map[string]any) {
