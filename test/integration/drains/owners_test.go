@@ -197,6 +197,38 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 		o.whenReady().expectNoWarning()
 	})
 
+	It("evicts nothing if the manager returns in the next window", func() {
+		o := running("outage")
+		database := o.protect()
+		override := o.stop()
+		o.expectBlockedBy(database)
+
+		restartManager(func() {
+			expectations.Delete(ctx, env.Client, override)
+			deleteBudgetOf(database)
+		})
+		Eventually(o.isCordoned).Should(BeFalse())
+		Expect(expectations.Get(ctx, workload.Client, database)(Default).DeletionTimestamp).To(BeNil())
+	})
+
+	It("is cancelled by a longer grace period, also with shutdownWhenIdle", func() {
+		o := running("extended")
+		database := o.protect()
+		o.stop()
+		o.expectBlockedBy(database)
+
+		expectations.Edit(ctx, env.Client, o.owner, func(owner expectations.Conditioned) {
+			switch owner := owner.(type) {
+			case *v1alpha1.ScheduledMachine:
+				owner.Spec.GracefulShutdownTimeout, owner.Spec.ShutdownWhenIdle = "8h", true
+			case *v1alpha1.ScheduledPool:
+				owner.Spec.GracefulShutdownTimeout, owner.Spec.ShutdownWhenIdle = "8h", true
+			}
+		})
+		Eventually(o.isCordoned).Should(BeFalse())
+		Expect(expectations.Get(ctx, workload.Client, database)(Default).DeletionTimestamp).To(BeNil())
+	})
+
 	It("ends although a Pod has returned through the cordon, and another has finished", func() {
 		o := running("returned")
 		database := o.protect()
