@@ -56,6 +56,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), NewFixture(1, Closed(nil, sizing.Exactly(0))).WithMachines("a")
+			f.ClusterAPIDrains = true
 			m := &f.Machines[0]
 			f.Sources[0].DrainTimeout, m.Spec.Deletion.NodeVolumeDetachTimeoutSeconds = ptr.To(10*time.Minute), row.volumeSeconds
 			f.Settle()

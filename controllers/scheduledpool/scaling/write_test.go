@@ -43,6 +43,7 @@ func TestEmitScalingEventsWarnsIfThePoolReachesZeroDuringARollout(t *testing.T) 
 	} {
 		f := NewFixture(row.from, Closed(new(sizing.Exactly(2)), sizing.Exactly(row.to)))
 		if row.rollingOut {
+			f.ClusterAPIDrains = true
 			Outdate(&f.WithMachines("a").Machines[0])
 		}
 		events := record.NewFakeRecorder(10)

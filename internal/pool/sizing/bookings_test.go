@@ -51,7 +51,7 @@ func TestDecideKeepsTheEarlyStartOfABookingIfAMoveLosesTheLeadTime(t *testing.T)
 	var state State
 	replicasAt := func(minutesBefore int) int32 {
 		now := from.Add(-time.Duration(minutesBefore) * time.Minute)
-		state = Decide(Input{State: state, Sources: bookedAt(sp, b, now), Now: now, SettlingTime: time.Minute}).State
+		state = decideAndDrain(Input{State: state, Sources: bookedAt(sp, b, now), Now: now, SettlingTime: time.Minute}).State
 		return state.Replicas
 	}
 	g.Expect([]int32{replicasAt(50), replicasAt(40)}).To(Equal([]int32{0, 3}))
@@ -74,7 +74,7 @@ func TestDecideContinuesTheStateThatAnEarlierReleaseStoredDuringABooking(t *test
 		var state State
 		replicasAt := func(hour int) int32 {
 			now := monday(hour)
-			state = Decide(Input{State: state, Sources: bookedAt(sp, b, now), Now: now}).State
+			state = decideAndDrain(Input{State: state, Sources: bookedAt(sp, b, now), Now: now}).State
 			return state.Replicas
 		}
 		g.Expect(replicasAt(17)).To(Equal(int32(3)))
@@ -123,7 +123,7 @@ func TestDecideWakesButNeverShrinksAPoolWhileAListOfExceptionsIsMissing(t *testi
 				plan, errs := objects.Plan()
 				now := monday(hour)
 				sources := []Source{SourceOf(objects, plan, errs, now).WithBookings(booked, now)}
-				state = Decide(Input{State: state, Sources: sources, Now: now, SettlingTime: time.Minute}).State
+				state = decideAndDrain(Input{State: state, Sources: sources, Now: now, SettlingTime: time.Minute}).State
 				replicas[hour] = state.Replicas
 			}
 

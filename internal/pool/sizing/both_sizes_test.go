@@ -29,7 +29,7 @@ import (
 func sleepingWithoutSavedSize(g Gomega) State {
 	s := State{Replicas: 10}
 	for _, now := range []time.Time{today(12, 0), today(17, 0), today(18, 0), today(18, 30)} {
-		s = Decide(examplePool(g, s, now)).State
+		s = decideAndDrain(examplePool(g, s, now)).State
 	}
 
 	stored := s.Annotations()
@@ -40,9 +40,9 @@ func sleepingWithoutSavedSize(g Gomega) State {
 // replicasAfterRemoval returns the replicas of a pool when the loss of all its schedules has settled.
 func replicasAfterRemoval(s State, now time.Time) int32 {
 	in := Input{State: s, Now: now, SettlingTime: time.Minute}
-	in.State = Decide(in).State
+	in.State = decideAndDrain(in).State
 	in.Now = now.Add(time.Minute)
-	return Decide(in).Replicas
+	return decideAndDrain(in).Replicas
 }
 
 func TestDecideWakesAPoolThatAnEarlierReleasePutToSleep(t *testing.T) {
@@ -51,11 +51,11 @@ func TestDecideWakesAPoolThatAnEarlierReleasePutToSleep(t *testing.T) {
 	g.Expect(asleep.Replicas).To(BeEquivalentTo(2))
 	g.Expect(replicasAfterRemoval(asleep, today(20, 0))).To(BeEquivalentTo(10), "the schedule was deleted during the upgrade")
 
-	upgraded := Decide(examplePool(g, asleep, today(20, 0))).State
+	upgraded := decideAndDrain(examplePool(g, asleep, today(20, 0))).State
 	g.Expect(upgraded.Replicas).To(BeEquivalentTo(2))
 	g.Expect(upgraded.Saved.Replicas).To(HaveValue(BeEquivalentTo(10)))
 	g.Expect(replicasAfterRemoval(upgraded, today(21, 0))).To(BeEquivalentTo(10))
-	g.Expect(Decide(examplePool(g, upgraded, tomorrow(8, 0))).Replicas).To(BeEquivalentTo(10))
+	g.Expect(decideAndDrain(examplePool(g, upgraded, tomorrow(8, 0))).Replicas).To(BeEquivalentTo(10))
 }
 
 func TestDecideForgetsTheSizeOfAnOnDemandScheduleInTheNextRegularWindow(t *testing.T) {
@@ -67,7 +67,7 @@ func TestDecideForgetsTheSizeOfAnOnDemandScheduleInTheNextRegularWindow(t *testi
 		in := examplePool(g, s, now)
 		in.Sources = append(in.Sources, loadTest)
 		in.SettlingTime = 0
-		s = Decide(in).State
+		s = decideAndDrain(in).State
 	}
 
 	decide(today(20, 0), schedule.On)

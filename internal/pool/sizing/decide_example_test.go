@@ -70,7 +70,7 @@ func TestDecideTakesAPoolThroughAnEveningAndAMorning(t *testing.T) {
 
 	// Each row starts from the state of the row that it names in after.
 	g := NewWithT(t)
-	states := map[string]State{"created": Decide(examplePool(g, State{Replicas: 10}, today(12, 0))).State}
+	states := map[string]State{"created": decideAndDrain(examplePool(g, State{Replicas: 10}, today(12, 0))).State}
 	for _, row := range []struct {
 		name, after string
 		now         time.Time
@@ -99,7 +99,7 @@ func TestDecideTakesAPoolThroughAnEveningAndAMorning(t *testing.T) {
 		in := examplePool(g, states[row.after], row.now)
 		row.change(&in)
 
-		d := Decide(in)
+		d := decideAndDrain(in)
 
 		g.Expect(result{
 			applied:     d.Applied.Size.Max,

@@ -30,6 +30,16 @@ import (
 
 var morning = time.Date(2026, 12, 17, 8, 0, 0, 0, time.UTC)
 
+// decideAndDrain decides for a pool whose Nodes the manager drains, which is the usual case. Each drain ends at once.
+func decideAndDrain(in Input) Decision {
+	in.ManagerDrains = true
+	d := Decide(in)
+	if d.IsDraining() {
+		return d.WithoutIdleReplicas(d.ReplicasAfterDrain())
+	}
+	return d
+}
+
 func on(inside *Size) Source {
 	return Source{Name: "on", Inside: inside, State: schedule.State{Wants: schedule.On}}
 }
@@ -54,7 +64,7 @@ func TestDecideChoosesTheLargestSize(t *testing.T) {
 		"hibernation yields by day":   {[]Source{on(nil), off(three)}, "0"},
 		"a disabled schedule":         {[]Source{disabled, on(nil)}, "awake"},
 	} {
-		NewWithT(t).Expect(Decide(Input{Sources: row.sources, Now: morning}).Applied.String()).To(Equal(row.want), name)
+		NewWithT(t).Expect(decideAndDrain(Input{Sources: row.sources, Now: morning}).Applied.String()).To(Equal(row.want), name)
 	}
 }
 
@@ -64,16 +74,16 @@ func TestDecideUsesTheLongestTimeouts(t *testing.T) {
 		{Name: "b", Policy: shutdown.Policy{GracePeriod: time.Minute, DrainTimeout: ptr.To(time.Hour)}},
 		{Name: "c", Policy: shutdown.Policy{GracePeriod: time.Hour, WhenIdle: true, DrainTimeout: ptr.To(time.Minute)}},
 	}}
-	g.Expect(Decide(in).Policy()).To(Equal(shutdown.Policy{GracePeriod: time.Hour, WhenIdle: true, DrainTimeout: ptr.To(time.Hour)}))
+	g.Expect(decideAndDrain(in).Policy()).To(Equal(shutdown.Policy{GracePeriod: time.Hour, WhenIdle: true, DrainTimeout: ptr.To(time.Hour)}))
 	in.Sources[0].DrainTimeout = new(time.Duration)
-	g.Expect(Decide(in).Policy().DrainTimeout).To(HaveValue(BeZero()), "0s waits forever")
+	g.Expect(decideAndDrain(in).Policy().DrainTimeout).To(HaveValue(BeZero()), "0s waits forever")
 }
 
 func TestDecideKeepsManualScalingAfterAnUpgradeUnlessATransitionWasMissed(t *testing.T) {
 	for since, want := range map[time.Time]int32{morning: 8, {}: 8, morning.AddDate(0, 0, 1): 5} {
 		source := on(ptr.To(Exactly(5)))
 		source.State.Since = since
-		d := Decide(Input{State: State{Replicas: 8, Applied: Applied{Sized, Exactly(5), morning}}, Sources: []Source{source}, Now: morning.AddDate(0, 0, 1)})
+		d := decideAndDrain(Input{State: State{Replicas: 8, Applied: Applied{Sized, Exactly(5), morning}}, Sources: []Source{source}, Now: morning.AddDate(0, 0, 1)})
 		NewWithT(t).Expect(d.Replicas).To(Equal(want))
 	}
 }
@@ -81,37 +91,37 @@ func TestDecideKeepsManualScalingAfterAnUpgradeUnlessATransitionWasMissed(t *tes
 func TestAnnouncementGivesTheSizesTheTimeAndTheCause(t *testing.T) {
 	source := off(nil)
 	source.GracePeriod = time.Hour
-	d := Decide(Input{State: State{Replicas: 3}, Sources: []Source{source}, Now: morning, SettlingTime: time.Minute})
+	d := decideAndDrain(Input{State: State{Replicas: 3}, Sources: []Source{source}, Now: morning, SettlingTime: time.Minute})
 	NewWithT(t).Expect(d.Announcement()).To(HavePrefix(
 		"The size changes from 3 to 0 after a grace period of 1h0m0s that starts at 2026-12-17T08:01:00Z, because ScheduledPool off now applies"))
 }
 
 func TestDecideDoesNotExtendTheSettlingTimeIfTheClockIsSetBack(t *testing.T) {
 	in := Input{State: State{Replicas: 3}, Sources: []Source{off(nil)}, Now: morning.Add(time.Hour), SettlingTime: time.Minute}
-	in.State, in.Now = Decide(in).State, morning
-	NewWithT(t).Expect(Decide(in).Until()).To(Equal(morning.Add(time.Minute)))
+	in.State, in.Now = decideAndDrain(in).State, morning
+	NewWithT(t).Expect(decideAndDrain(in).Until()).To(Equal(morning.Add(time.Minute)))
 }
 
 func TestDecideKeepsAnEarlyStartIfARestoreLosesTheLeadTime(t *testing.T) {
 	g, in := NewWithT(t), Input{Sources: []Source{on(ptr.To(Exactly(3)))}, Now: morning.Add(-40 * time.Minute)}
 	source := &in.Sources[0]
 	source.State.Since = in.Now
-	in.State, in.SettlingTime = Decide(in).State, time.Minute
+	in.State, in.SettlingTime = decideAndDrain(in).State, time.Minute
 
 	source.Revision, source.LearnsLeadTime = "restored", true
 	source.State = schedule.State{Wants: schedule.Off, Reason: v1alpha1.OutOfWindowReason, Since: morning.Add(-14 * time.Hour), Until: morning.Add(-10 * time.Minute)}
-	in.State, in.Now = Decide(in).State, source.State.Until.Add(-time.Second)
-	g.Expect(Decide(in).Replicas).To(BeEquivalentTo(3))
+	in.State, in.Now = decideAndDrain(in).State, source.State.Until.Add(-time.Second)
+	g.Expect(decideAndDrain(in).Replicas).To(BeEquivalentTo(3))
 }
 
 func TestDecideKeepsTheMachineThatAnEarlierReleaseAddedToAParkedPool(t *testing.T) {
 	g := NewWithT(t)
 	source := off(nil)
 	source.Outside = Exactly(1)
-	state := Decide(Input{State: State{Replicas: 3}, Sources: []Source{source}, Now: morning}).State
+	state := decideAndDrain(Input{State: State{Replicas: 3}, Sources: []Source{source}, Now: morning}).State
 	state.Saved.Replicas = new(int32(0))
 
-	d := Decide(Input{State: state, Sources: []Source{source}, Now: morning})
+	d := decideAndDrain(Input{State: state, Sources: []Source{source}, Now: morning})
 
 	g.Expect(d.Annotations()).To(Equal(state.Annotations()))
 	g.Expect(d.Replicas).To(BeEquivalentTo(1))

@@ -36,7 +36,7 @@ func TestUpgradeKeepsTheTimeoutsOfADeletedSchedule(t *testing.T) {
 	})
 	in := Input{State: state, Sources: []Source{off(new(Exactly(3)))}, Now: morning.Add(time.Hour)}
 	in.Sources[0].DrainTimeout = new(time.Minute)
-	d := Decide(in)
+	d := decideAndDrain(in)
 	g.Expect(d.GraceEnd()).To(BeTemporally("==", morning.Add(4*time.Hour)))
 	g.Expect(d.Annotations()[SchedulesAnnotation]).To(ContainSubstring(`"gone":[{"gracePeriod":"4h0m0s","drainTimeout":"1h0m0s"}]`), "a restart reads this field")
 
@@ -52,7 +52,7 @@ func TestRollbackReadsTheLatestOfSeveralGracePeriods(t *testing.T) {
 	for i, replicas := range []int32{2, 1} {
 		source := on(new(Exactly(replicas)))
 		source.GracePeriod = 4 * time.Hour
-		d = Decide(Input{State: d.State, Sources: []Source{source}, Now: morning.Add(time.Duration(i) * time.Hour)})
+		d = decideAndDrain(Input{State: d.State, Sources: []Source{source}, Now: morning.Add(time.Duration(i) * time.Hour)})
 	}
 	g := NewWithT(t)
 	g.Expect(d.DescribeGracePeriod()).To(HaveSuffix("12:00:00Z for the replicas above 2, and at 2026-12-17T13:00:00Z for the replicas above 1"))
@@ -66,7 +66,7 @@ func TestRollbackDoesNotReadAHeldMinimumAsThePoolsOwn(t *testing.T) {
 	g.Expect(held.withoutHold()).To(Equal(awake))
 
 	held.hold.Minimum = nil // Simulate a rollback to a release that does not know this field.
-	g.Expect(Decide(Input{State: held, Sources: []Source{on(nil)}, Now: morning}).Bounds).To(Equal(awake.Bounds))
+	g.Expect(decideAndDrain(Input{State: held, Sources: []Source{on(nil)}, Now: morning}).Bounds).To(Equal(awake.Bounds))
 }
 
 func TestStateIgnoresSchedulesWithATimeThatCannotBeEncoded(t *testing.T) {
@@ -104,7 +104,7 @@ func TestDecodedStateCanBeEncodedAgain(t *testing.T) {
 		}
 
 		for _, sources := range [][]Source{nil, {on(nil)}, {off(nil)}, {off(new(Exactly(3)))}} {
-			g.Expect(func() { Decide(Input{State: s, Sources: sources, Now: morning}).Annotations() }).NotTo(Panic())
+			g.Expect(func() { decideAndDrain(Input{State: s, Sources: sources, Now: morning}).Annotations() }).NotTo(Panic())
 		}
 	})
 }

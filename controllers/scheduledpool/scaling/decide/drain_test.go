@@ -41,7 +41,7 @@ import (
 // poolDrainedByManager returns a pool of the Machines a, b and c, whose window has just closed.
 func poolDrainedByManager(outside int32) *Fixture {
 	f := NewFixture(3, Closed(nil, sizing.Exactly(outside))).WithMachines("a", "b", "c")
-	f.ManagerDrains = true
+	f.DrainsSucceed = false
 	return f
 }
 

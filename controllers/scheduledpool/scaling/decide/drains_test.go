@@ -133,6 +133,18 @@ func TestAnswerCountsOnlyForItsRequestAndWhileTheNodeHasItsCordon(t *testing.T) 
 	}
 }
 
+func TestClusterAPIRepeatsADrainThatItTakesOverIfTheNodeHasLostItsCordon(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(2)
+	f.Cordoned = []string{"a"}
+	f.Settle()
+	reportAttempt(f, 0, scaledown.Attempt{IsOver: true, CordonedNode: "a"})
+	f.Step()
+
+	f.Cordoned, f.ClusterAPIDrains = nil, true
+	g.Expect(f.Settle()).To(Equal("2 a:Removing"))
+	g.Expect(shutdown.SkipsAfterOwnDrain(&f.Machines[0])).To(BeFalse())
+}
+
 func TestLossEventsHaveEachReasonAndTheLongMessage(t *testing.T) {
 	f := poolDrainedByManager(2)
 	f.Settle()

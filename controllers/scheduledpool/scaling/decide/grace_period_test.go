@@ -45,7 +45,7 @@ func countPods(f *Fixture, counts ...int32) {
 
 func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
 	g, f := NewWithT(t), ClosingPool(0).WithBounds("1", "5")
-	f.Sources[0].WhenIdle, f.ManagerDrains = false, false
+	f.Sources[0].WhenIdle, f.ClusterAPIDrains = false, true
 	f.Now = Noon.Add(5 * time.Hour)
 	g.Expect(f.Settle()).To(Equal("3 in 3-3"), "the period starts when the transition is seen")
 	f.Now = Noon

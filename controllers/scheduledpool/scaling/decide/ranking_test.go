@@ -30,7 +30,7 @@ import (
 func TestScaleDownRemovesCordonedNodesFirst(t *testing.T) {
 	for want, cordoned := range map[string][]string{"1 a:Removing b:Removing": {"a", "b"}, "1 b:Removing c:Removing": {"b", "c"}, "1 c:Removing": {"c"}} {
 		f := NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(1))).WithMachines("a", "b", "c")
-		f.Cordoned = cordoned
+		f.Cordoned, f.ClusterAPIDrains = cordoned, true
 		NewWithT(t).Expect(f.Settle()).To(Equal(want))
 	}
 }
@@ -43,6 +43,7 @@ func TestScaleDownRemovesANodeFirstIfTheStatusCountsItAsUnusable(t *testing.T) {
 		"example.com/reserved":                           "1",
 	} {
 		f := NewFixture(2, Closed(new(sizing.Exactly(2)), sizing.Exactly(1))).WithMachines("a", "b")
+		f.ClusterAPIDrains = true
 		f.Tainted = map[string]string{"b": key}
 		NewWithT(t).Expect(f.Settle()).To(Equal(want), key)
 	}
@@ -51,7 +52,7 @@ func TestScaleDownRemovesANodeFirstIfTheStatusCountsItAsUnusable(t *testing.T) {
 func TestScaleDownDoesNotChooseACordonedNodeThatIsProtected(t *testing.T) {
 	f := NewFixture(3, Closed(new(sizing.Exactly(3)), sizing.Exactly(1))).WithMachines("a", "b", "c")
 	f.Cordoned = []string{"a", "b"}
-	f.Protected = []string{"a"}
+	f.Protected, f.ClusterAPIDrains = []string{"a"}, true
 	NewWithT(t).Expect(f.Settle()).To(Equal("1 b:Removing"))
 }
 
