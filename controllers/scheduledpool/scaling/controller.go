@@ -212,7 +212,7 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	removal := drain.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines) && !drainsAllNodes(in)}
 	in.ManagerDrains = len(sources) > 0 && scaledown.CountRemaining(machines) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != drain.ByClusterAPI
 	o := decide.Observe(cluster, p, machines, in)
-	o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0 && !r.clusterAPI().IsKnownToDrain(ctx, cluster)
+	o.SkipsInterruptedDrains = r.skipsInterruptedDrains(ctx, o)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
 	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
 	if o.Scheduled.GracePeriod != nil {

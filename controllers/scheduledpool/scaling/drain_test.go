@@ -192,6 +192,26 @@ func TestReconcileReportsTheLossOfInterruptedDrainsUnlessClusterAPIContinuesThem
 	}
 }
 
+func TestReconcileReportsAnInterruptedDrainByItsMachineIfTheControlPlaneIsUnreadable(t *testing.T) {
+	for step, want := range map[string]string{
+		clusterv1.MachineDeletingDrainingNodeReason:                     "^$",
+		clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason: "^Machine a was deleted during its drain",
+	} {
+		p := newClosedPool(t, NewFixture(3).MD, unchanged)
+		p.g.Expect(p.Client.Delete(t.Context(), controlPlaneOf("office"))).To(Succeed())
+		p.settle()
+		p.g.Expect(p.Client.Delete(t.Context(), p.edit("a", func(m *clusterv1.Machine) {
+			state := scaledown.ShutdownOf(m)
+			state.Attempt.Message = "Pod team/db: cannot evict pod"
+			state.SetOn(&m.ObjectMeta)
+			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: step})
+		}))).To(Succeed())
+
+		p.settle()
+		p.g.Expect(conditions.GetMessage(p.pool, pool.WindowFailedCondition)).To(MatchRegexp(want))
+	}
+}
+
 func TestReconcileStartsADrainOnlyIfTheLiveSchedulesAgree(t *testing.T) {
 	p := newClosedPool(t, NewFixture(3).MD, unchanged)
 	live := newClosedPool(t, NewFixture(3).MD, unchanged).Client

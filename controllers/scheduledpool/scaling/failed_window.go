@@ -18,8 +18,11 @@ package scaling
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -45,4 +48,28 @@ func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed,
 		return true
 	}
 	return hasFailed && o.Pool.GetResourceVersion() != version
+}
+
+// skipsInterruptedDrains reports whether Cluster API deletes a host without a drain, although the manager's had not ended.
+// If the control plane cannot be read, only the Machine shows that.
+func (r *Reconciler) skipsInterruptedDrains(ctx context.Context, o *decide.Observed) bool {
+	interrupted := o.InterruptedDrains()
+	if len(interrupted) == 0 {
+		return false
+	}
+
+	drains, err := r.clusterAPI().Drains(ctx, o.Cluster)
+	if err != nil {
+		return slices.ContainsFunc(interrupted, hasSkippedDrain)
+	}
+	return !drains
+}
+
+func hasSkippedDrain(m decide.Member) bool {
+	steps := ptr.Deref(m.Machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
+	laterSteps := []string{
+		clusterv1.MachineDeletingWaitingForPreTerminateHookReason, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason,
+		clusterv1.MachineDeletingWaitingForBootstrapDeletionReason, clusterv1.MachineDeletingDeletionCompletedReason,
+	}
+	return steps.NodeDrainStartTime.IsZero() && slices.Contains(laterSteps, conditions.GetReason(m.Machine, clusterv1.MachineDeletingCondition))
 }

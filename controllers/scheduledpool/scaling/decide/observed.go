@@ -52,7 +52,7 @@ type Observed struct {
 	// ManagerDrains is true if the manager drains the surplus Nodes before the scale-down. A MachinePool then only waits,
 	// until Cluster API has found its Nodes.
 	ManagerDrains bool
-	// SkipsInterruptedDrains is true if Cluster API may not continue the [Observed.InterruptedDrains].
+	// SkipsInterruptedDrains is true if Cluster API does not continue the [Observed.InterruptedDrains].
 	SkipsInterruptedDrains bool
 	// TakeOverPolicyMissing is true if the pool should be taken over, but the admission policy has no effect on it.
 	TakeOverPolicyMissing bool
