@@ -219,6 +219,14 @@ func TestScaleDownAfterARestoreDrainsTheNodesThatClusterAPIHasNotFound(t *testin
 	}
 }
 
+func TestMarkDuringABlockedDrainTakesEffectAtOnce(t *testing.T) {
+	s := settled(3, Size{}, spec{hours: byDay, outside: exactly(2)})
+	s.onNode(protectNode, 0)
+	s.waitUntil("19:00:00")
+	s.onNode(markNode, 2)
+	expectSizes(t, s, "19:00:00 2")
+}
+
 func TestBlockedDrainDoesNotCostTheNextWindow(t *testing.T) {
 	for name, inside := range map[string]Size{"both sizes": exactly(3), "hibernation": {}} {
 		t.Run(name, func(t *testing.T) {

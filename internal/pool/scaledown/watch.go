@@ -44,7 +44,8 @@ func MachineChanged() predicate.Predicate {
 			state := ShutdownOf(after)
 			awaitsJudgment := capi.IsDrainBlocked(before) || state.TimedOut != "" || state.Stage == Draining
 			hasDeadline := isShuttingDown(after) && stage != shutdown.Terminating
-			return nodeLookupEnded || awaitsJudgment || hasDeadline
+			markChanged := metav1.HasAnnotation(before.ObjectMeta, clusterv1.DeleteMachineAnnotation) != metav1.HasAnnotation(after.ObjectMeta, clusterv1.DeleteMachineAnnotation)
+			return markChanged || nodeLookupEnded || awaitsJudgment || hasDeadline
 		},
 	}
 }
