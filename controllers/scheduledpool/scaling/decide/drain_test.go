@@ -136,6 +136,18 @@ func TestEditedTimeoutReachesTheManagersDrainAndItsLossFailsTheWindow(t *testing
 	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("team/db"))))
 }
 
+func TestScaleDownExplainsOnlyTheDrainsThatTheManagerHasFailedToPerform(t *testing.T) {
+	f := poolDrainedByManager(0)
+	f.Settle()
+	reportAttempt(f, 0, drained)
+	reportAttempt(f, 1, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
+	reportAttempt(f, 2, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true, Message: "no access"})
+	f.Step()
+
+	o := f.Observe()
+	NewWithT(t).Expect(o.HandoversOfScaleDown(decide.Next(o, f.Now))).To(ConsistOf("no access"))
+}
+
 func TestFailureNamesEachMachineThatLosesPods(t *testing.T) {
 	g, f := NewWithT(t), poolDrainedByManager(0)
 	f.Settle()
