@@ -62,7 +62,11 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 	var deadlines []time.Time
 	var errs []error
 	for _, m := range o.Members() {
-		errs = append(errs, r.annotate(ctx, m.Machine, o.AnnotationsOf(d, m.Machine, now)))
+		err := r.annotate(ctx, m.Machine, o.AnnotationsOf(d, m.Machine, now))
+		if err == nil {
+			d.LossOfAbandonedDrain(m).Emit(r.Recorder, o.Pool.Object)
+		}
+		errs = append(errs, err)
 	}
 
 	for _, m := range o.Current.ScaledAway(o.Machines) { // The drain limit must not apply to a rollout or a remediation.

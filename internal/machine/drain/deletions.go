@@ -28,6 +28,7 @@ import (
 	"k8s.io/klog/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -123,7 +124,7 @@ func (d *deletions) send(ctx context.Context, log logr.Logger, remote client.Cli
 		switch {
 		case err == nil:
 			d.accepted++
-			log.Info("Deleted a Pod that has outlasted the timeout of the drain", "Pod", klog.KObj(pods[i]))
+			log.Info("Deleted a Pod that has outlasted the timeout of the drain", "Pod", klog.KObj(pods[i]), "reason", v1alpha1.DrainTimedOutReason)
 		case apierrors.IsNotFound(err) || apierrors.IsConflict(err): // The Pod is gone, or was replaced.
 		case apierrors.IsForbidden(err):
 			d.forbidden++

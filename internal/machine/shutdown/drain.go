@@ -108,9 +108,9 @@ func (d Drain) SetOn(machine *metav1.ObjectMeta) {
 	metav1.SetMetaDataAnnotation(machine, DrainStopAnnotation, codec.Encode(stored))
 }
 
-// LossOfGivenUpPods returns the failure that is already certain before the host is deleted, or nil.
-func (d Drain) LossOfGivenUpPods(m *clusterv1.Machine) *v1alpha1.FailedWindow {
-	return d.Loss(Timeouts{}, m, Remains{}, nil).Failure
+// LossOfGivenUpPods returns the loss that is already certain before the host is deleted. It is usually zero.
+func (d Drain) LossOfGivenUpPods(m *clusterv1.Machine) Loss {
+	return d.Loss(Timeouts{}, m, Remains{}, nil)
 }
 
 // Loss is like [LossOf], and adds the Pods that the drain has given up.

@@ -45,14 +45,21 @@ import (
 // Machines that have lost Pods or volumes.
 func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 	c := o.firstFailure(d, realNow)
-	isLoss := c != nil && c.Status == metav1.ConditionTrue && c.Reason != v1alpha1.NodeMissingReason
-	if !isLoss || d.IsFrozen() {
+	if c == nil || c.Reason == v1alpha1.NodeMissingReason || d.IsFrozen() {
 		return c
 	}
 
-	earlier := namedLosses(conditions.Get(o.Pool, pool.WindowFailedCondition)) // A lost volume replaces the report of lost Pods.
+	var machines []string
+	if c.Status == metav1.ConditionTrue {
+		earlier := namedLosses(conditions.Get(o.Pool, pool.WindowFailedCondition)) // A lost volume replaces the report of lost Pods.
+		machines = slices.Concat(earlier, o.machinesWithLosses(d, realNow))
+	}
+	for _, m := range o.membersThatGaveUpPods() {
+		machines = append(machines, m.Machine.Name)
+	}
+
 	c = c.DeepCopy()
-	c.Message = withOtherLosses(c.Message, append(earlier, o.machinesWithLosses(d, realNow)...))
+	c.Message = withOtherLosses(c.Message, machines)
 	return c
 }
 
@@ -183,23 +190,6 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 		return nil
 	}
 	return windowFailed(status.NewFailedWindow(at, v1alpha1.DrainTimedOutReason, message))
-}
-
-// pendingLossOfDrains returns an Unknown condition if a running drain of the manager has given up Pods, and otherwise nil.
-// The condition keeps that loss if the drain is cancelled, or starts again after a pause.
-func (o *Observed) pendingLossOfDrains() *metav1.Condition {
-	for _, m := range o.Members() {
-		if m.Stage != scaledown.Draining && m.Stage != scaledown.Removing {
-			continue
-		}
-
-		failed := windowFailed(o.DrainOwners.Request(m.Machine).LossOfGivenUpPods(m.Machine))
-		if failed != nil {
-			failed.Status = metav1.ConditionUnknown
-			return failed
-		}
-	}
-	return nil
 }
 
 // InterruptedDrains returns the Machines that someone else has deleted while the manager's drain still waited.
