@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -58,6 +59,19 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 	}
 }
 
+// describeClusterAPIsDrain describes a blocked drain of a terminating Machine, or returns "". During the manager's drains,
+// that includes a Machine that someone else has removed, for example by scaling the pool down.
+func describeClusterAPIsDrain(removed, all []clusterv1.Machine) string {
+	blocked := BlockedDrain(removed)
+	if blocked == "" && len(drainingMachines(all)) > 0 {
+		blocked = BlockedDrain(all)
+	}
+	if blocked == "" {
+		return ""
+	}
+	return "Cluster API is draining a deleted Machine, and the next window cannot cancel that: " + blocked
+}
+
 func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) string {
 	switch {
 	case annotations.HasPaused(m):
@@ -65,8 +79,19 @@ func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) stri
 	case attempt.IsOver:
 		return "the drain of Machine " + m.Name + " has ended. It stays while a rollout or a delete-machine annotation could make Cluster API delete another Machine instead"
 	default:
-		return strings.TrimSuffix("the manager is draining the Node of Machine "+m.Name+": "+attempt.Message, ": ")
+		return strings.TrimSuffix("the manager is draining the Node of Machine "+m.Name+describeDeadline(m)+": "+attempt.Message, ": ")
 	}
+}
+
+// describeDeadline returns the end of the wait that a drain has reached, or "" if it has no limit.
+func describeDeadline(m *clusterv1.Machine) string {
+	limit := ptr.Deref(scaledown.ShutdownOf(m).DrainLimit, scaledown.DrainLimit{})
+	progress := shutdown.DrainOf(m)
+	deadline := limit.Policy().TimeoutsOf(m).Deadline(progress)
+	if progress.Started.IsZero() || deadline.IsZero() {
+		return ""
+	}
+	return " (times out " + deadline.UTC().Format(time.RFC3339) + ")"
 }
 
 // drainingMachines returns the Machines in the stage Draining, sorted by name.

@@ -169,13 +169,11 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 		}
 	}
 
-	if blocked := BlockedDrain(removed); blocked != "" {
-		progress.RefusedDrain = "Cluster API is draining a deleted Machine, and the next window cannot cancel that: " + blocked
-	}
+	progress.RefusedDrain = describeClusterAPIsDrain(removed, machines)
 	if progress.Surplus > 0 {
 		progress.Removal = cmp.Or(progress.RefusedDrain, deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}
-	progress.DrainIsUnlimited = deletionTimeout == 0 && progress.RefusedDrain != ""
+	progress.DrainIsUnlimited = deletionTimeout == 0 && BlockedDrain(removed) != ""
 	progress.RefusalIsUnlimited = progress.DrainIsUnlimited
 	progress.addManagersDrains(machines)
 	if progress.ReadyNodes < kept {

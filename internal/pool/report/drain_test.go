@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -119,6 +120,25 @@ func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t 
 	f.blockDrain(f.machines[0])
 	f.g.Expect(f.update()).To(MatchRegexp("^True/ScalingDown: .*stop scheduledpool/office -n team --drain-timeout.*Cluster API is draining a deleted Machine, and the next window cannot cancel that.*default/db"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.DrainBlockedReason))
+}
+
+func TestStatusNamesAMachineThatAUserHasRemovedDuringTheManagersDrain(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&f.machines[1].ObjectMeta)
+	f.blockDrain(f.machines[0])
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(MatchRegexp("Cluster API is draining a deleted Machine.*office-0.*default/db"))
+}
+
+func TestStatusGivesTheTimeAtWhichADrainTimesOut(t *testing.T) {
+	f := newFixture(t)
+	f.startDrains()
+	limit := &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
+	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: limit, Attempt: scaledown.Attempt{IsRefused: true}}.SetOn(&f.machines[0].ObjectMeta)
+	shutdown.Drain{Started: evening}.SetOn(&f.machines[0].ObjectMeta)
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(ContainSubstring("Machine office-0 (times out %s)", evening.Add(time.Hour).UTC().Format(time.RFC3339)))
 }
 
 func TestStatusFollowsTheMessageOfARecordedLoss(t *testing.T) {
