@@ -40,6 +40,8 @@ type Drain struct {
 	Machine *clusterv1.Machine
 	// IsCandidate is true if the pool may remove another Machine instead.
 	IsCandidate bool
+	// IsOfOthers is true if no schedule has removed the Machine, so that no timeout of a schedule applies to it.
+	IsOfOthers bool
 	// Pods holds the sorted names of the Pods for which the drain waits, as NAMESPACE/NAME, unless Err is set.
 	Pods []string
 	Err  error
@@ -81,19 +83,20 @@ func drainsOfPools(ctx context.Context, c client.Reader, sp *v1alpha1.ScheduledP
 		if err != nil {
 			return nil, err
 		}
-		drains = append(drains, drainsToReach(d.Result().Replicas, machines)...)
+		drains = append(drains, drainsToReach(d.Result().Replicas, machines, p.State().ScaledAway(machines))...)
 	}
 	return drains, nil
 }
 
 // drainsToReach returns the Machines that a pool has chosen for removal. If too many remain, it also returns the others.
-func drainsToReach(replicas int32, machines []clusterv1.Machine) []Drain {
+func drainsToReach(replicas int32, machines []clusterv1.Machine, scaledAway []*clusterv1.Machine) []Drain {
 	var chosen, others []Drain
 	for i := range machines {
 		m := &machines[i]
 		stage := scaledown.ShutdownOf(m).Stage
 		if !m.DeletionTimestamp.IsZero() || stage == scaledown.Draining || stage == scaledown.Removing {
-			chosen = append(chosen, Drain{Machine: m})
+			isOfOthers := !m.DeletionTimestamp.IsZero() && replicas > 0 && !slices.Contains(scaledAway, m)
+			chosen = append(chosen, Drain{Machine: m, IsOfOthers: isOfOthers})
 		} else {
 			others = append(others, Drain{Machine: m, IsCandidate: replicas > 0})
 		}

@@ -68,9 +68,17 @@ func TestDrainsToReachAddsCandidatesOnlyIfTooManyMachinesRemain(t *testing.T) {
 
 	for replicas, want := range map[int32][]bool{2: {false, false}, 1: {false, false, true, true}, 0: {false, false, false, false}} {
 		var isCandidate []bool
-		for _, d := range drainsToReach(replicas, machines) {
+		for _, d := range drainsToReach(replicas, machines, nil) {
 			isCandidate = append(isCandidate, d.IsCandidate)
 		}
 		NewWithT(t).Expect(isCandidate).To(Equal(want), "%d replicas", replicas)
 	}
+}
+
+func TestDrainsToReachMarksAMachineThatNoScheduleLimits(t *testing.T) {
+	g, machines := NewWithT(t), []clusterv1.Machine{{}}
+	machines[0].DeletionTimestamp = new(metav1.Now())
+	g.Expect(drainsToReach(1, machines, nil)).To(ConsistOf(HaveField("IsOfOthers", true)))
+	g.Expect(drainsToReach(1, machines, []*clusterv1.Machine{&machines[0]})).To(ConsistOf(HaveField("IsOfOthers", false)))
+	g.Expect(drainsToReach(0, machines, nil)).To(ConsistOf(HaveField("IsOfOthers", false)), "the timeout of a pool that goes to 0 applies to all")
 }

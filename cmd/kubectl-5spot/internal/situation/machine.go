@@ -131,8 +131,11 @@ func describeOutcome(o *v1alpha1.Outcome) []string {
 	var sentences []string
 	for _, finding := range outcome.Findings(o) {
 		deadline := "The deadline is"
-		if finding.Overdue {
+		switch {
+		case finding.Overdue:
 			deadline = "The deadline passed at"
+		case finding.Reason == v1alpha1.HostNotDeletedReason: // No host is deleted at that time.
+			deadline = "That counts as a problem from"
 		}
 		sentences = append(sentences, fmt.Sprintf("%s. %s %s.", finding.Message, deadline, finding.Deadline.UTC().Format(time.RFC3339)))
 	}

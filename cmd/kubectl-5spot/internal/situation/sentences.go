@@ -70,7 +70,8 @@ func formsOf(sentence string) []string {
 	const decoration = "*. \n"
 	forms := []string{CompleteSentences(strings.Trim(sentence, decoration))}
 	label, rest, hasLabel := strings.Cut(forms[0], ": ")
-	if hasLabel && len(strings.Fields(label)) <= maxLabelWords {
+	namesPods := strings.HasPrefix(label, "Pod ") || strings.HasPrefix(label, "Pods ") // The same cause is news for another Pod.
+	if hasLabel && !namesPods && len(strings.Fields(label)) <= maxLabelWords {
 		forms = append(forms, CompleteSentences(strings.Trim(rest, decoration)))
 	}
 	return forms

@@ -38,6 +38,11 @@ func TestWithoutRemovesOnlyKnownSentences(t *testing.T) {
 	}
 }
 
+func TestWithoutKeepsTheSameCauseForAnotherPod(t *testing.T) {
+	const message = "* Pod shop/job: cannot evict pod"
+	NewWithT(t).Expect(WithoutSentences(message, "* Pod shop/db: cannot evict pod")).To(Equal(message))
+}
+
 func TestWithoutRecognizesACompletedSentence(t *testing.T) {
 	const message = "a rollout waits for Machine a: no image"
 	NewWithT(t).Expect(WithoutSentences(message, CompleteSentences(message))).To(BeEmpty())

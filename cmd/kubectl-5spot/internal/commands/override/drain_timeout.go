@@ -194,6 +194,8 @@ func describeDrain(d live.Drain) string {
 	}
 
 	switch {
+	case d.IsOfOthers:
+		return "This timeout does not apply to Machine " + d.Machine.Name + ", because a user, the autoscaler or a rollout has deleted it."
 	case d.Err != nil:
 		return fmt.Sprintf("The Pods on Machine %s cannot be named: %v", d.Machine.Name, d.Err)
 	case len(d.Pods) == 0:
