@@ -129,7 +129,8 @@ func (c change) onlyScheduleRemoved() bool {
 }
 
 func usableNodesStay(c change) string {
-	chosen := slices.DeleteFunc(c.chosen(), func(m machine) bool { return m.markedByOthers })
+	// A mark during a drain can remove its Machine at once, so that no snapshot shows that mark.
+	chosen := slices.DeleteFunc(c.chosen(), func(m machine) bool { return m.markedByOthers || c.now.event == markNode })
 	removedUsable := slices.ContainsFunc(chosen, func(m machine) bool { return m.ready })
 	keptFailed := slices.ContainsFunc(c.now.machines, func(m machine) bool { return m.failed && m.isKept() && !m.closed })
 	if c.onlyScheduleRemoved() && removedUsable && keptFailed {

@@ -115,10 +115,11 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 	}
 }
 
-// uncordonAll removes the manager's cordons from the Nodes of running Machines, which then get their Pods back.
+// uncordonAll removes the manager's cordons from the Nodes of running Machines, which then get their Pods back. A Node that
+// an administrator has cordoned stays as it is, because it accepts no Pod.
 func (m *model) uncordonAll() {
 	for _, o := range m.machines() {
-		if o.DeletionTimestamp == nil {
+		if o.DeletionTimestamp == nil && !m.nodeHas(o.Name, cordonedAnnotation) {
 			m.nodes[o.Name] = hostNode{}
 		}
 	}
