@@ -140,7 +140,7 @@ var _ = Describe("The guide to putting pools to sleep", Ordered, func() {
 		editOffice(`s/^  outside: .*/&\n  gracefulShutdownTimeout: 20m/`)
 		scripts, err := doctest.Scripts(wakeAndStop, "Wake a Cluster from CI")
 		Expect(err).NotTo(HaveOccurred())
-		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 4h,.*are usable\n[^\n]*"ci-7" deleted`))
+		Expect(developer.Runs("JOB_ID=7\n" + scripts[0])).To(MatchRegexp(`(?s)booked for 4h,.*are usable\n(  Waiting for the status[^\n]*\n)*[^\n]*"ci-7" deleted`))
 	})
 
 	It("creates alert rules that the CRDs of Prometheus Operator accept", expectations.Periodic, func() {
