@@ -91,19 +91,7 @@ func (n *Nodes) Source(workers int) source.Source {
 // Do runs an operation [WithRequestTimeout], if the cluster is reachable and the concurrency limit allows it. req is
 // the request that the controller is reconciling.
 func (n *Nodes) Do(ctx context.Context, req reconcile.Request, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
-	result, isReachable := n.checkConnection(ctx, cluster)
-	if !isReachable {
-		return result
-	}
-
-	key := client.ObjectKeyFromObject(cluster)
-	acquired := n.limiter.tryAcquire(key, req)
-	if !acquired {
-		return Result{Outcome: Waiting, RetryAfter: limiterRetry}
-	}
-	defer n.limiter.release(key)
-
-	return n.run(ctx, cluster, operation)
+	return n.DoUnhurried(ctx, req, cluster, func(ctx context.Context) error { return operation(WithRequestTimeout(ctx)) })
 }
 
 // Enqueue triggers a reconcile of the controller.
@@ -122,10 +110,6 @@ func (n *Nodes) DoAtOnce(ctx context.Context, _ reconcile.Request, cluster *clus
 	if !isReachable {
 		return result
 	}
-	return n.run(ctx, cluster, operation)
-}
-
-func (n *Nodes) run(ctx context.Context, cluster *clusterv1.Cluster, operation func(context.Context) error) Result {
 	return n.resultOf(ctx, cluster, operation(WithRequestTimeout(ctx)))
 }
 

@@ -46,7 +46,7 @@ func (s *SharedReads) JudgeWork(ctx context.Context, management client.Reader, r
 
 	effects := map[string]eviction.Effect{}
 	for _, pod := range pods.Pods() {
-		effects[client.ObjectKeyFromObject(pod).String()] = eviction.EffectOn(pod, budgets)
+		effects[nameOf(pod)] = eviction.EffectOn(pod, budgets)
 	}
 	return effects, nil
 }
