@@ -28,7 +28,8 @@ func (o *Observed) reviewDrain(m *Member) {
 	m.needsRequest = request.Started.IsZero() && !o.DrainOwners.IsPaused(m.Machine)
 
 	node, _ := o.CachedNode(m.Attempt.CordonedNode) // An unknown Node has no cordon.
-	if m.needsRequest || m.Attempt.IsOver && !m.Attempt.Ends(request, node) {
+	stillCounts := m.Attempt.Ends(request, node) && !o.InheritedAnswers.Has(m.Machine.Name)
+	if m.needsRequest || m.Attempt.IsOver && !stillCounts {
 		m.Attempt = scaledown.Attempt{}
 	}
 }
