@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 const (
@@ -82,7 +83,7 @@ func (k *Keeper) repair(ctx context.Context, req reconcile.Request, in decide.In
 	cluster := client.ObjectKeyFromObject(in.Cluster)
 	var early []corev1.Pod
 	listed := k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) (err error) {
-		early, err = k.listEarlyPods(ctx, live, cluster, node)
+		early, err = k.listEarlyPods(ctx, live, cluster, node, last.due)
 		return err
 	})
 
@@ -117,9 +118,10 @@ func warnAbout(warning string, now time.Time, recheckAfter time.Duration) earlyP
 	return earlyPodCheck{EarlyPods: report.EarlyPods{IsKnown: true, Warning: warning, RecheckAfter: recheckAfter}, due: now.Add(recheckAfter)}
 }
 
-func (k *Keeper) listEarlyPods(ctx context.Context, live client.Reader, cluster client.ObjectKey, node *corev1.Node) ([]corev1.Pod, error) {
-	list := &corev1.PodList{}
-	if err := live.List(ctx, list, client.MatchingFields{"spec.nodeName": node.Name}); err != nil {
+// listEarlyPods uses a list that is newer than since, so that the Nodes whose checks are overdue share one.
+func (k *Keeper) listEarlyPods(ctx context.Context, live client.Reader, cluster client.ObjectKey, node *corev1.Node, since time.Time) ([]corev1.Pod, error) {
+	list, err := k.pods.Since(ctx, live, nodepods.Query{Cluster: cluster, Node: node.Name}, since)
+	if err != nil {
 		return nil, err
 	}
 

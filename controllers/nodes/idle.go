@@ -39,6 +39,9 @@ import (
 // a Pod.
 const idlePollInterval = 10 * time.Second
 
+// maxAgeOfIdleNode limits the age of a list that shows an idle Node. It is still newer than the bindings that the taint has missed.
+const maxAgeOfIdleNode = idlePollInterval - earlyPodsDelay
+
 // lastPodsInterval is the interval between counts of the Pods that have outlasted a drain. It is shorter than the time in
 // which a volume detaches, so that the end of the last Pod is seen before its host is deleted.
 const lastPodsInterval = 3 * time.Second
@@ -84,7 +87,7 @@ func (k *Keeper) countWork(ctx context.Context, req reconcile.Request, in decide
 // readWork returns the sorted names of the Pods that count as work, and the worst effect of a drain if the input asks for it.
 func (k *Keeper) readWork(ctx context.Context, live client.Client, in decide.Input, node string) (pods []string, worst eviction.Effect, err error) {
 	if !in.JudgesWork {
-		pods, err = k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node)
+		pods, err = k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node, time.Now().Add(-maxAgeOfIdleNode))
 		return pods, worst, err
 	}
 

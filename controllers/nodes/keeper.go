@@ -39,6 +39,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 // Keeper reads and writes the Nodes of workload clusters.
@@ -61,6 +62,7 @@ type Keeper struct {
 	// earlyPods is kept in memory too. After a restart, the Nodes' late-taints annotations show which checks remain.
 	earlyPods memo.Expiring[types.UID, earlyPodCheck]
 	evictor   eviction.Evictor
+	pods      nodepods.Lister
 	reads     drain.SharedReads
 	// lacksAether holds the Clusters in which a read has just found no Aether.
 	lacksAether memo.Expiring[client.ObjectKey, bool]

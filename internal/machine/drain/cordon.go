@@ -41,13 +41,18 @@ func removalOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) Removal {
 }
 
 // awaitsCordon reports whether an attempt would be too early, because the cached Node has only just been found uncordoned.
+// It notes the cordon before the attempt waits for a worker, so that the waiting drains can share a list of Pods.
 func (d *Drainer) awaitsCordon(r Request, memory *round) bool {
 	match, _ := d.Nodes.Find(r.Machine) // The attempt reports an error.
-	if r.Skips.Pods || match.Link < capi.Likely || shutdown.DrainOf(r.Machine).Cordon().IsOn(match.Node) {
+	switch {
+	case r.Skips.Pods || match.Link < capi.Likely:
 		memory.uncordonedSince = time.Time{}
+		return false
+	case shutdown.DrainOf(r.Machine).Cordon().IsOn(match.Node):
+		memory.uncordonedSince, memory.cordonedSince = time.Time{}, cmp.Or(memory.cordonedSince, time.Now())
 		return false
 	}
 
-	memory.uncordonedSince = cmp.Or(memory.uncordonedSince, r.Now)
+	memory.uncordonedSince, memory.cordonedSince = cmp.Or(memory.uncordonedSince, r.Now), time.Time{}
 	return r.Now.Sub(memory.uncordonedSince) < cordonPatience
 }

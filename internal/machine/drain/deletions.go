@@ -21,6 +21,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/go-logr/logr"
 	corev1 "k8s.io/api/core/v1"
@@ -93,7 +94,10 @@ func (r Request) podsToDelete(ctx context.Context, v visit, found findings) ([]*
 	case r.Now.Before(r.stopDeadline(found).Add(-lastCallLead)):
 		pods = slices.Concat(found.unevictable, found.awaited)
 	default:
-		all, err := v.listPods(ctx, *v.helper) // This list shows the evictions of this attempt, and the Pods that have returned.
+		if err := v.readPodsSince(ctx, time.Now()); err != nil { // This list shows the evictions of this attempt.
+			return nil, err
+		}
+		all, err := v.classify(ctx, *v.helper) // That includes the Pods that have returned.
 		if err != nil {
 			return nil, err
 		}

@@ -24,7 +24,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/utils/ptr"
@@ -32,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 const (
@@ -56,8 +56,9 @@ type departures struct {
 }
 
 // follow arranges an attempt for the moment at which the Pods have stopped, or the watch ends. It returns false if the drain
-// must poll. version is that of the list which had the Pods.
-func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod, version string) bool {
+// must poll.
+func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod) bool {
+	version := v.pods.ResourceVersion
 	if v.watcher == nil || version == "" { // A watch without a version would first send every Pod.
 		return false
 	}
@@ -67,12 +68,7 @@ func (d *Drainer) follow(ctx context.Context, v visit, pods []*corev1.Pod, versi
 		go started.run(context.WithoutCancel(ctx), v.watcher)
 		return started, nil
 	})
-	return err == nil && shared.coversChangesAfter(version) && shared.await(client.ObjectKeyFromObject(v.machine), pods)
-}
-
-func (d *departures) coversChangesAfter(version string) bool {
-	order, err := resourceversion.CompareResourceVersion(d.version, version)
-	return err == nil && order <= 0
+	return err == nil && nodepods.HasReached(version, shared.version) && shared.await(client.ObjectKeyFromObject(v.machine), pods)
 }
 
 func (d *departures) run(ctx context.Context, live client.WithWatch) {
@@ -80,7 +76,7 @@ func (d *departures) run(ctx context.Context, live client.WithWatch) {
 	defer cancel()
 	defer d.end()
 
-	changes, err := live.Watch(ctx, newPodMetadataList(), &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: d.version}})
+	changes, err := live.Watch(ctx, nodepods.NewMetadataList(), &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: d.version}})
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Info("Failed to watch the evicted Pods; will poll them", "error", err.Error())
 		return
@@ -146,18 +142,4 @@ func (d *departures) wakeFinished() {
 			d.wake(ctrl.Request{NamespacedName: machine})
 		}
 	}
-}
-
-// versionRecorder notes the resource version of each list of Pods.
-type versionRecorder struct {
-	client.Client
-	version string
-}
-
-func (c *versionRecorder) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	err := c.Client.List(ctx, list, options...)
-	if pods, isPods := list.(*corev1.PodList); isPods {
-		c.version = pods.ResourceVersion
-	}
-	return err
 }

@@ -52,6 +52,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 // PollInterval is the longest interval between two attempts.
@@ -127,6 +128,13 @@ type visit struct {
 	watcher client.WithWatch
 	sender  eviction.Client
 	helper  *capidrain.Helper
+	// hasOrder is true if a MachineDrainRule may put one Pod before another.
+	hasOrder bool
+
+	query  nodepods.Query
+	lister *nodepods.Lister
+	// pods is nil until they have been read.
+	pods *corev1.PodList
 }
 
 // Skips specifies the parts of a drain from which a Machine is excluded. They count as done.
@@ -223,7 +231,7 @@ func (d *Drainer) examine(ctx context.Context, r Request) (findings, workload.Re
 		found.nodeCreated = v.node.CreationTimestamp.Time
 		found.isNodeUnreachable = noderefutil.IsNodeUnreachable(v.node)
 		if !r.Skips.Pods {
-			if err := d.evictPods(ctx, r, v, &found); err != nil {
+			if err := d.evictPods(ctx, r, &v, &found); err != nil {
 				return err
 			}
 		}
@@ -247,29 +255,30 @@ func (v visit) checkVolumes(ctx context.Context, found *findings) error {
 	return err
 }
 
-func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *findings) error {
+func (d *Drainer) evictPods(ctx context.Context, r Request, v *visit, found *findings) error {
 	progress := shutdown.DrainOf(v.machine)
+	memory := d.roundOf(v.machine)
 	if !progress.Cordon().IsOn(v.node) {
+		memory.cordonedSince = time.Time{}
 		return obstacle{fmt.Errorf("no Pod is evicted until the manager has cordoned Node %s", v.node.Name)}
 	}
 
-	listed := &versionRecorder{Client: v.remote}
-	v.remote = listed
-	pods, onlyReturned, err := v.listWork(ctx)
+	pods, err := v.readWork(ctx, memory, r.hasTimedOut(*found))
 	if err != nil {
 		return err
 	}
-
-	memory := d.roundOf(v.machine)
 	if len(pods.Pods()) > 0 {
 		if err := memory.confirm(r); err != nil {
 			return err
 		}
 	}
 
-	found.running = v.running(ctx, pods)
-	result := d.requestEvictions(ctx, v, pods)
-	if onlyReturned { // Their replacements would return too, so the drain ends as soon as their evictions are accepted.
+	found.running = v.running(ctx, pods.PodDeleteList)
+	result := d.requestEvictions(ctx, *v, pods.PodDeleteList)
+	if !pods.isCurrent { // A list that still has a deleted Pod can also lack a new one, so the drain waits for a later list.
+		result.PodsDeletionTimestampSet = append(result.PodsDeletionTimestampSet, result.PodsNotFound...)
+	}
+	if pods.onlyReturned { // Their replacements would return too, so the drain ends as soon as their evictions are accepted.
 		result.PodsDeletionTimestampSet = nil
 	}
 
@@ -280,7 +289,7 @@ func (d *Drainer) evictPods(ctx context.Context, r Request, v visit, found *find
 
 	// Nothing announces that a budget allows the next eviction, or that the Pod of an unreachable Node may be skipped.
 	waitsOnlyForStops := slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod) && len(memory.failures) == 0 && !found.isNodeUnreachable
-	found.isFollowed = waitsOnlyForStops && d.follow(ctx, v, result.PodsDeletionTimestampSet, listed.version)
+	found.isFollowed = waitsOnlyForStops && d.follow(ctx, *v, result.PodsDeletionTimestampSet)
 
 	found.podReport = status.Shorten(result.ConditionMessage(metav1.NewTime(progress.Started)), maxEvictionReportBytes)
 	found.addObstacle(found.podReport)
@@ -312,14 +321,12 @@ func (d *Drainer) attempt(ctx context.Context, run runner, cluster *clusterv1.Cl
 				return err
 			}
 
-			sender, err := eviction.NewClient(ctx, d.Nodes.Clusters, key)
-			if err != nil {
+			v := d.reads.newVisit(rules, live, cluster, machine, node)
+			v.watcher, _ = live.(client.WithWatch)
+			if v.sender, err = eviction.NewClient(ctx, d.Nodes.Clusters, key); err != nil {
 				return err
 			}
-
-			remote := sharingClient{Client: live, cluster: key, reads: &d.reads}
-			watcher, _ := live.(client.WithWatch)
-			return step(ctx, visit{cluster: cluster, machine: machine, node: node, remote: remote, watcher: watcher, sender: sender, helper: newHelper(rules, remote, node)})
+			return step(ctx, v)
 		})
 	})
 }

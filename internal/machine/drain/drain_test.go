@@ -34,6 +34,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -68,6 +69,8 @@ type fixture struct {
 
 	// evicted maps the name of a Pod to the grace period of its eviction.
 	evicted map[string]*int64
+	// evictedUIDs holds the precondition of each eviction.
+	evictedUIDs []types.UID
 }
 
 func newFixture() *fixture {
@@ -120,6 +123,7 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 				}
 
 				f.evicted[pod.GetName()] = eviction.(*policyv1.Eviction).DeleteOptions.GracePeriodSeconds
+				f.evictedUIDs = append(f.evictedUIDs, *eviction.(*policyv1.Eviction).DeleteOptions.Preconditions.UID)
 				return f.evictionErr
 			},
 		}).Build()

@@ -20,21 +20,28 @@ import (
 	"context"
 	"fmt"
 
-	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 // JudgeWork returns what a drain would do to each Pod that counts as work on a Node, by NAMESPACE/NAME. The result is for
 // choosing among Nodes, and can be slightly out of date.
 func (s *SharedReads) JudgeWork(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node string) (map[string]eviction.Effect, error) {
-	pods, err := s.listUnskipped(ctx, management, cachedPodsClient{remote}, cluster, machine, node)
+	v, err := s.visitByName(ctx, management, remote, cluster, machine, node)
+	if err != nil {
+		return nil, err
+	}
+	if err := v.readCachedPods(ctx); err != nil {
+		return nil, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
+	}
+
+	pods, err := v.classify(quiet(ctx), *v.helper)
 	if err != nil || len(pods.Pods()) == 0 {
 		return nil, err
 	}
@@ -55,7 +62,7 @@ func (s *SharedReads) JudgeWork(ctx context.Context, management client.Reader, r
 func (s *SharedReads) budgets(ctx context.Context, remote client.Reader, cluster client.ObjectKey) ([]policyv1.PodDisruptionBudget, error) {
 	list := &policyv1.PodDisruptionBudgetList{}
 	err := share(ctx, s, readKey{cluster: cluster}, list, func() error {
-		err := remote.List(ctx, list, fromServerCache())
+		err := remote.List(ctx, list, nodepods.FromServerCache())
 		if apierrors.IsForbidden(err) {
 			ctrl.LoggerFrom(ctx).Error(err, "Choosing Nodes without regard to PodDisruptionBudgets: allow the Cluster's kubeconfig to list them")
 			return nil
@@ -63,20 +70,4 @@ func (s *SharedReads) budgets(ctx context.Context, remote client.Reader, cluster
 		return err
 	})
 	return list.Items, err
-}
-
-func fromServerCache() client.ListOption {
-	return &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}}
-}
-
-// cachedPodsClient lists Pods from the API server's cache. That has an index of their Nodes, whereas a current list can
-// read all Pods of the cluster.
-type cachedPodsClient struct{ client.Client }
-
-func (c cachedPodsClient) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
-	if _, isPods := list.(*corev1.PodList); isPods {
-		onNode := (&client.ListOptions{}).ApplyOptions(options).FieldSelector // The caller's pages do not apply to the cache.
-		options = []client.ListOption{client.MatchingFieldsSelector{Selector: onNode}, fromServerCache()}
-	}
-	return c.Client.List(ctx, list, options...)
 }

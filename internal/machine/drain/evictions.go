@@ -22,10 +22,13 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
@@ -65,6 +68,9 @@ type round struct {
 	isConfirmed  bool
 	// uncordonedSince is the time since which the cached Node has lacked the cordon, or zero.
 	uncordonedSince time.Time
+	// cordonedSince is the time since which each check has found the cordon, or zero.
+	cordonedSince time.Time
+	witness       witness
 	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
 	fewestPods   int
 	progressedAt time.Time
@@ -132,15 +138,26 @@ func (r *round) nextDelay(pods int, now time.Time) time.Duration {
 	return min(time.Second+now.Sub(r.progressedAt)/3, PollInterval)
 }
 
-// requestEvictions evicts the Pods that are next in the drain order, until evictionTime is over.
+// evictionRequest is the eviction of one Pod. listedIn is the resource version of the list that had the Pod.
+type evictionRequest struct {
+	pod      *corev1.Pod
+	body     *policyv1.Eviction
+	listedIn string
+}
+
+// evictFunc stands in for the request that evicts a Pod.
+type evictFunc func(*corev1.Pod, *policyv1.Eviction) error
+
+// requestEvictions evicts the Pods that are next in the drain order, until evictionTime is over. If a budget refuses one
+// replica, that answer also counts for the others.
 //
 // Cluster API's package first chooses the Pods, and then describes the answers. It does not send the requests, because
 // it would skip the remaining Pods after one slow answer.
 func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain.PodDeleteList) capidrain.EvictionResult {
-	type request struct{ pod, body client.Object }
-	var requests []request
-	v.walkEvictions(ctx, pods, func(pod, body client.Object) error {
-		requests = append(requests, request{pod: pod, body: body})
+	var requests []evictionRequest
+	v.walkEvictions(ctx, pods, func(pod *corev1.Pod, body *policyv1.Eviction) error {
+		body.DeleteOptions.Preconditions = metav1.NewUIDPreconditions(string(pod.UID)) // A StatefulSet reuses the name.
+		requests = append(requests, evictionRequest{pod: pod, body: body, listedIn: v.pods.ResourceVersion})
 		return nil
 	})
 
@@ -150,18 +167,26 @@ func (d *Drainer) requestEvictions(ctx context.Context, v visit, pods *capidrain
 	defer cancel()
 
 	answers := map[podKey]error{}
-	for _, next := range requests {
+	for i, next := range requests {
 		key := keyOf(next.pod)
-		answers[key] = r.evict(limited, v.sender, next.pod, next.body)
+		isRefusedTwin := func(earlier evictionRequest) bool {
+			return isRefusalOfBudget(answers[keyOf(earlier.pod)]) && eviction.AreAlikeForBudgets(earlier.pod, next.pod)
+		}
+		if twin := slices.IndexFunc(requests[:i], isRefusedTwin); twin >= 0 {
+			answers[key] = answers[keyOf(requests[twin].pod)]
+		} else {
+			answers[key] = r.evict(limited, v.sender, next)
+		}
+
 		if client.IgnoreNotFound(answers[key]) != nil {
 			r.failures[key] = answers[key]
 		}
 	}
-	return v.walkEvictions(ctx, pods, func(pod, _ client.Object) error { return answers[keyOf(pod)] })
+	return v.walkEvictions(ctx, pods, func(pod *corev1.Pod, _ *policyv1.Eviction) error { return answers[keyOf(pod)] })
 }
 
 // walkEvictions calls a function in place of each eviction that Cluster API's package would request.
-func (v visit) walkEvictions(ctx context.Context, pods *capidrain.PodDeleteList, evict func(pod, request client.Object) error) capidrain.EvictionResult {
+func (v visit) walkEvictions(ctx context.Context, pods *capidrain.PodDeleteList, evict evictFunc) capidrain.EvictionResult {
 	helper := *v.helper
 	helper.RemoteClient = evictingClient{Client: v.remote, evict: evict}
 	return helper.EvictPods(ctx, pods)
@@ -189,8 +214,8 @@ func (r *round) unevictable(pods []*corev1.Pod) (stuck []*corev1.Pod) {
 }
 
 // evict returns the latest answer for a Pod. It sends a request only if this round has sent none, and ctx is not done.
-func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request client.Object) error {
-	key := keyOf(pod)
+func (r *round) evict(ctx context.Context, sender eviction.Client, request evictionRequest) error {
+	key := keyOf(request.pod)
 	if answer, found := r.answers[key]; found {
 		return answer
 	}
@@ -206,7 +231,11 @@ func (r *round) evict(ctx context.Context, sender eviction.Client, pod, request 
 	// The request has its own timeout, so that the last one of an attempt is not cut off.
 	requestCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), connections.RequestTimeout)
 	defer cancel()
-	r.answers[key] = sender.Send(requestCtx, pod, request)
+	sent := time.Now()
+	r.answers[key] = sender.Send(requestCtx, request.pod, request.body)
+	if r.answers[key] == nil {
+		r.witness = witness{uid: key.uid, evictedAt: sent, listedIn: request.listedIn}
+	}
 	return r.answers[key]
 }
 
@@ -219,10 +248,14 @@ func isRefusal(answer error) bool {
 	return errors.As(answer, &rejection) && refusal.MatchString(rejection.Status().Message)
 }
 
+func isRefusalOfBudget(answer error) bool {
+	return apierrors.HasStatusCause(answer, policyv1.DisruptionBudgetCause)
+}
+
 // evictingClient passes the evictions of Cluster API's package to a function.
 type evictingClient struct {
 	client.Client
-	evict func(pod, request client.Object) error
+	evict evictFunc
 }
 
 func (c evictingClient) SubResource(name string) client.SubResourceClient {
@@ -234,9 +267,9 @@ func (c evictingClient) SubResource(name string) client.SubResourceClient {
 
 type evictions struct {
 	client.SubResourceClient
-	evict func(pod, request client.Object) error
+	evict evictFunc
 }
 
 func (e evictions) Create(_ context.Context, pod, request client.Object, _ ...client.SubResourceCreateOption) error {
-	return e.evict(pod, request)
+	return e.evict(pod.(*corev1.Pod), request.(*policyv1.Eviction))
 }

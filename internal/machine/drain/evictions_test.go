@@ -25,7 +25,11 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -107,4 +111,21 @@ func TestDrainLooksAgainSoonOnlyWhilePodsAreLeaving(t *testing.T) {
 	g.Expect(delayAfter(time.Minute)).To(Equal(PollInterval))
 	g.Expect(d.Client.Delete(t.Context(), pod("web"))).To(Succeed())
 	g.Expect(delayAfter(PollInterval)).To(Equal(time.Second))
+}
+
+func TestDrainAsksABudgetOnceForItsReplicasAndNamesTheirUIDs(t *testing.T) {
+	g, f := NewWithT(t), newFixture()
+	refusal := apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
+	refusal.ErrStatus.Details.Causes = []metav1.StatusCause{{Type: policyv1.DisruptionBudgetCause}}
+	f.evictionErr = refusal
+	replica := func(name string, ready corev1.ConditionStatus) *corev1.Pod {
+		p := identifiedPod(name)
+		p.Labels["app"] = "web"
+		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: ready}}
+		return p
+	}
+
+	d := f.drainer(identifiedPod("db"), replica("web-1", corev1.ConditionTrue), replica("web-2", corev1.ConditionTrue), replica("web-3", corev1.ConditionFalse))
+	g.Expect(d.Drain(t.Context(), f.overdue()).Progress.Stop.GivenUp).To(HaveLen(4))
+	g.Expect(f.evictedUIDs).To(Equal([]types.UID{"db", "web-1", "web-3"}))
 }

@@ -33,27 +33,19 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
-// listWork returns the Pods for which the drain waits. The Pods that have come through the cordon are evicted only when
-// no other is left, because each eviction causes another one of them. onlyReturned is then true.
-func (v visit) listWork(ctx context.Context) (pods *capidrain.PodDeleteList, onlyReturned bool, err error) {
+// findWork returns the Pods for which the drain waits. The Pods that have come through the cordon are evicted only when
+// no other is left, because each eviction causes another one of them.
+func (v visit) findWork(ctx context.Context) (work, error) {
 	started := shutdown.DrainOf(v.machine).Started
-	anyReturned := false
-	pods, err = v.listPodsExcept(ctx, *v.helper, func(pod corev1.Pod) bool {
-		returned := hasReturned(&pod, started)
-		anyReturned = anyReturned || returned
-		return returned
-	})
-	if err != nil || !anyReturned || len(pods.Pods()) > 0 {
-		return pods, false, err
+	isReturned := func(pod corev1.Pod) bool { return hasReturned(&pod, started) }
+
+	others, err := v.classifyExcept(ctx, *v.helper, isReturned)
+	if err != nil || len(others.Pods()) > 0 || !slices.ContainsFunc(v.pods.Items, isReturned) {
+		return work{PodDeleteList: others}, err
 	}
 
-	pods, err = v.listPods(ctx, *v.helper)
-	if err != nil {
-		return nil, false, err
-	}
-
-	isOther := func(pod *corev1.Pod) bool { return !hasReturned(pod, started) } // It can have arrived since the first list.
-	return pods, !slices.ContainsFunc(pods.Pods(), isOther), nil
+	returned, err := v.classify(ctx, *v.helper)
+	return work{PodDeleteList: returned, onlyReturned: true}, err
 }
 
 // hasReturned reports whether a ReplicaSet has created a Pod during the drain that tolerates its cordon.
@@ -75,15 +67,16 @@ func isFinished(pod *corev1.Pod) bool {
 	return hasStopped && ptr.Deref(pod.DeletionGracePeriodSeconds, 0) == 0
 }
 
-// listPods classifies the unfinished Pods of the Node.
-func (v visit) listPods(ctx context.Context, helper capidrain.Helper) (*capidrain.PodDeleteList, error) {
-	return v.listPodsExcept(ctx, helper, func(corev1.Pod) bool { return false })
+// classify applies the filter of Cluster API's drain to the unfinished Pods that the visit has read.
+func (v visit) classify(ctx context.Context, helper capidrain.Helper) (*capidrain.PodDeleteList, error) {
+	return v.classifyExcept(ctx, helper, func(corev1.Pod) bool { return false })
 }
 
-// listPodsExcept also omits the Pods that isIgnored matches. Before 1.15, Cluster API's package would wait forever for a
+// classifyExcept also omits the Pods that isIgnored matches. Before 1.15, Cluster API's package would wait forever for a
 // finished Pod with the behavior WaitCompleted.
-func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
-	filter := &podFilter{Client: v.remote, omits: func(pod corev1.Pod) bool { return isFinished(&pod) || isIgnored(pod) }}
+func (v visit) classifyExcept(ctx context.Context, helper capidrain.Helper, isIgnored func(corev1.Pod) bool) (*capidrain.PodDeleteList, error) {
+	isOmitted := func(pod corev1.Pod) bool { return isFinished(&pod) || isIgnored(pod) }
+	filter := &podFilter{Client: v.remote, pods: slices.DeleteFunc(slices.Clone(v.pods.Items), isOmitted)}
 	helper.RemoteClient = filter
 	pods, err := helper.GetPodsForEviction(ctx, v.cluster, v.machine, v.node.Name)
 	switch {
@@ -96,12 +89,11 @@ func (v visit) listPodsExcept(ctx context.Context, helper capidrain.Helper, isIg
 	}
 }
 
-// podFilter hides Pods from Cluster API's package. It also completes a shared list of Namespaces, because that package
+// podFilter passes Pods to Cluster API's package. It also completes a shared list of Namespaces, because that package
 // fails for a Pod whose Namespace is newer.
 type podFilter struct {
 	client.Client
-	omits      func(corev1.Pod) bool
-	namespaces []string
+	pods []corev1.Pod
 	// failure is the error of the first failed request. Cluster API's package ignores that of a DaemonSet, and would evict its Pod.
 	failure error
 }
@@ -117,29 +109,34 @@ func (c *podFilter) Get(ctx context.Context, key client.ObjectKey, o client.Obje
 }
 
 func (c *podFilter) List(ctx context.Context, list client.ObjectList, options ...client.ListOption) error {
+	if pods, isPods := list.(*corev1.PodList); isPods {
+		pods.Items = c.pods
+		return nil
+	}
+
 	if err := c.Client.List(ctx, list, options...); err != nil {
 		c.failure = err
 		return err
 	}
+	if namespaces, isNamespaces := list.(*corev1.NamespaceList); isNamespaces {
+		return c.complete(ctx, namespaces)
+	}
+	return nil
+}
 
-	switch list := list.(type) {
-	case *corev1.PodList:
-		list.Items = slices.DeleteFunc(list.Items, c.omits)
-		for i := range list.Items {
-			c.namespaces = append(c.namespaces, list.Items[i].Namespace)
+func (c *podFilter) complete(ctx context.Context, list *corev1.NamespaceList) error {
+	for i := range c.pods {
+		name := c.pods[i].Namespace
+		if slices.ContainsFunc(list.Items, func(n corev1.Namespace) bool { return n.Name == name }) {
+			continue
 		}
-	case *corev1.NamespaceList:
-		for _, name := range c.namespaces {
-			if slices.ContainsFunc(list.Items, func(n corev1.Namespace) bool { return n.Name == name }) {
-				continue
-			}
-			namespace, err := object.Find[corev1.Namespace](ctx, c, client.ObjectKey{Name: name})
-			if err != nil {
-				return err
-			}
-			if namespace != nil {
-				list.Items = append(slices.Clip(list.Items), *namespace)
-			}
+
+		namespace, err := object.Find[corev1.Namespace](ctx, c, client.ObjectKey{Name: name})
+		if err != nil {
+			return err
+		}
+		if namespace != nil {
+			list.Items = append(slices.Clip(list.Items), *namespace)
 		}
 	}
 	return nil

@@ -18,6 +18,7 @@ package drain
 
 import (
 	"context"
+	"time"
 
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -41,7 +42,7 @@ type Running struct {
 func (d *Drainer) FindRunning(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Running {
 	var running Running
 	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
-		pods, err := v.listPods(ctx, *v.helper)
+		pods, err := v.readUnskipped(ctx, time.Now())
 		if err == nil {
 			running = v.running(ctx, pods)
 		}
@@ -50,7 +51,7 @@ func (d *Drainer) FindRunning(ctx context.Context, cluster *clusterv1.Cluster, m
 	return running
 }
 
-// running returns the Pods that would stop with the host. pods is the result of listPods.
+// running returns the Pods that would stop with the host. pods is the result of classify.
 func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Running {
 	if noderefutil.IsNodeUnreachable(v.node) {
 		pods = v.withEvictedPods(ctx, pods)
@@ -60,13 +61,13 @@ func (v visit) running(ctx context.Context, pods *capidrain.PodDeleteList) Runni
 	return Running{Names: names, AllHaveFinished: len(names) == 0 && noderefutil.IsNodeReady(v.node)}
 }
 
-// withEvictedPods lists the Pods of an unreachable Node again, as for a reachable one. The drain skips each terminating
+// withEvictedPods classifies the Pods of an unreachable Node again, as for a reachable one. The drain skips each terminating
 // Pod of such a Node, although no kubelet has stopped it, and its list does not show why a Pod was skipped.
 // After an error, it returns the drain's list, because an incomplete report must not stop the drain.
 func (v visit) withEvictedPods(ctx context.Context, ofDrain *capidrain.PodDeleteList) *capidrain.PodDeleteList {
 	helper := *v.helper
 	helper.SkipWaitForDeleteTimeoutSeconds = 0
-	pods, err := v.listPods(ctx, helper)
+	pods, err := v.classify(ctx, helper)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to list the evicted Pods of an unreachable Node, so a report of lost Pods omits them", "Node", klog.KObj(v.node))
 		return ofDrain

@@ -19,17 +19,20 @@ package drain
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
 // Apply MachineDrainRules in a drain.
@@ -39,6 +42,17 @@ import (
 // Cluster API's package expects a cache for them, and hundreds of Nodes can close at once. The zero value is ready to use.
 type SharedReads struct {
 	results memo.Reads[readKey, any]
+	pods    nodepods.Lister
+}
+
+// newVisit returns a visit that shares its reads. It can neither evict nor watch.
+func (s *SharedReads) newVisit(rules rulesClient, live client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node *corev1.Node) visit {
+	key := client.ObjectKeyFromObject(cluster)
+	remote := sharingClient{Client: live, cluster: key, reads: s}
+	return visit{
+		cluster: cluster, machine: machine, node: node, remote: remote, helper: newHelper(rules, remote, node), hasOrder: rules.hasOrder(),
+		query: nodepods.Query{Cluster: key, Node: node.Name}, lister: &s.pods,
+	}
 }
 
 // readKey identifies a read. An empty cluster stands for the management cluster, and an empty name for a list.
@@ -64,7 +78,7 @@ func share[T any](ctx context.Context, reads *SharedReads, key readKey, into *T,
 
 // drainRules returns a client that can only list the MachineDrainRules of a namespace. It lists none if the manager may
 // not read them, because a drain without rules protects more Pods than no drain.
-func (s *SharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (client.Client, error) {
+func (s *SharedReads) drainRules(ctx context.Context, management client.Reader, namespace string) (rulesClient, error) {
 	rules := &clusterv1.MachineDrainRuleList{}
 	err := share(ctx, s, readKey{object: client.ObjectKey{Namespace: namespace}}, rules, func() error {
 		err := management.List(ctx, rules, client.InNamespace(namespace))
@@ -75,7 +89,7 @@ func (s *SharedReads) drainRules(ctx context.Context, management client.Reader, 
 		return err
 	})
 	if err != nil {
-		return nil, fmt.Errorf("listing MachineDrainRules: %w", err)
+		return rulesClient{}, fmt.Errorf("listing MachineDrainRules: %w", err)
 	}
 	return rulesClient{rules: rules}, nil
 }
@@ -84,6 +98,10 @@ func (s *SharedReads) drainRules(ctx context.Context, management client.Reader, 
 type rulesClient struct {
 	client.Client
 	rules *clusterv1.MachineDrainRuleList
+}
+
+func (c rulesClient) hasOrder() bool {
+	return slices.ContainsFunc(c.rules.Items, func(rule clusterv1.MachineDrainRule) bool { return ptr.Deref(rule.Spec.Drain.Order, 0) != 0 })
 }
 
 func (c rulesClient) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {

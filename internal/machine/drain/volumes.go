@@ -19,6 +19,7 @@ package drain
 import (
 	"context"
 	"fmt"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	storagev1 "k8s.io/api/storage/v1"
@@ -76,7 +77,13 @@ func (v visit) attachedVolumes(ctx context.Context) (sets.Set[string], error) {
 
 // volumesOfSkippedPods returns the volumes of the Pods that stay on the Node, under both names of attachedVolumes.
 func (v visit) volumesOfSkippedPods(ctx context.Context) (sets.Set[string], error) {
-	pods, err := v.listPods(ctx, *v.helper)
+	if v.pods == nil { // The drain skips all Pods.
+		if err := v.readPodsSince(ctx, time.Now()); err != nil {
+			return nil, err
+		}
+	}
+
+	pods, err := v.classify(ctx, *v.helper)
 	if err != nil {
 		return nil, err
 	}

@@ -18,6 +18,7 @@ package drain
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
@@ -50,7 +51,7 @@ func TestListWorkHasThePodsThatADrainWaitsFor(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
 			remote := workloadtest.WithPods(row.pod, &appsv1.DaemonSet{ObjectMeta: inJobs("agent")})
-			work, err := new(SharedReads).ListWork(t.Context(), f.drainer(ruleThatSkips("cache")).APIReader, remote, f.cluster, f.machine, f.node.Name)
+			work, err := new(SharedReads).ListWork(t.Context(), f.drainer(ruleThatSkips("cache")).APIReader, remote, f.cluster, f.machine, f.node.Name, time.Now())
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(len(work) > 0).To(Equal(row.isWork))
 		})
@@ -60,11 +61,11 @@ func TestListWorkHasThePodsThatADrainWaitsFor(t *testing.T) {
 func TestListWorkFindsAPodWhoseNamespaceIsNewerThanTheSharedList(t *testing.T) {
 	g, f := NewWithT(t), newFixture()
 	reads, management, remote := new(SharedReads), f.drainer().APIReader, workloadtest.WithPods(pod("web"))
-	g.Expect(reads.ListWork(t.Context(), management, remote, f.cluster, f.machine, f.node.Name)).To(ConsistOf("jobs/web"))
+	g.Expect(reads.ListWork(t.Context(), management, remote, f.cluster, f.machine, f.node.Name, time.Now())).To(ConsistOf("jobs/web"))
 
 	build := pod("build")
 	build.Namespace = "ci-17"
 	g.Expect(remote.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: build.Namespace}})).To(Succeed())
 	g.Expect(remote.Create(t.Context(), build)).To(Succeed())
-	g.Expect(reads.ListWork(t.Context(), management, remote, f.cluster, f.machine, f.node.Name)).To(HaveExactElements("ci-17/build", "jobs/web"))
+	g.Expect(reads.ListWork(t.Context(), management, remote, f.cluster, f.machine, f.node.Name, time.Now())).To(HaveExactElements("ci-17/build", "jobs/web"))
 }

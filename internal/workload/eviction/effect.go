@@ -17,6 +17,7 @@ limitations under the License.
 package eviction
 
 import (
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -77,10 +78,19 @@ func selects(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 }
 
 func allowsEviction(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
-	isReady := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
 	isMet := budget.Status.DesiredHealthy > 0 && budget.Status.CurrentHealthy >= budget.Status.DesiredHealthy
 	letsUnreadyPodsGo := isMet || ptr.Deref(budget.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow
-	return budget.Status.DisruptionsAllowed > 0 || !isReady && letsUnreadyPodsGo
+	return budget.Status.DisruptionsAllowed > 0 || !isReady(pod) && letsUnreadyPodsGo
+}
+
+// AreAlikeForBudgets reports whether any disruption budget gives the same answer for two Pods.
+func AreAlikeForBudgets(a, b *corev1.Pod) bool {
+	haveSameBudgets := a.Namespace == b.Namespace && maps.Equal(a.Labels, b.Labels)
+	return haveSameBudgets && a.Status.Phase == b.Status.Phase && isReady(a) == isReady(b)
+}
+
+func isReady(pod *corev1.Pod) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
 }

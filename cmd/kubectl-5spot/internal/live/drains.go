@@ -126,7 +126,7 @@ func (r Reader) podsToDrain(ctx context.Context, machine *clusterv1.Machine) (na
 
 	var reads drain.SharedReads
 	for _, node := range nodes {
-		pods, err := reads.ListWork(ctx, r.management, workload, cluster, machine, node)
+		pods, err := reads.ListWork(ctx, r.management, workload, cluster, machine, node, time.Now())
 		if err != nil {
 			return nil, err
 		}
