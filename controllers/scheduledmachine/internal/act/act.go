@@ -117,7 +117,12 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 		}
 	}
 	if needsConfirmation(s, next.Action) && s.Freshness != state.Live {
-		after, err = a.Observer.Confirm(ctx, s)
+		// The write of the skips fails if the Machine has changed, so it confirms the Machine.
+		if next.Action == decide.DeleteMachine && changesSkips(s, ptr.Deref(done.Drain, drain.Report{})) {
+			after, err = a.Observer.ConfirmSchedule(ctx, s)
+		} else {
+			after, err = a.Observer.Confirm(ctx, s)
+		}
 		if err == nil && !drainsSameMachine(s, after) {
 			done.Drain = nil
 		}

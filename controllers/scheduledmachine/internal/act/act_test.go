@@ -17,6 +17,7 @@ limitations under the License.
 package act
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -35,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/desired"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -114,7 +116,7 @@ func TestRunKeepsFinalizerWhileObjectsExist(t *testing.T) {
 }
 
 // If the Machine has changed since the drain was attempted, it could have a Node that the drain did not find.
-func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
+func TestAttemptDeletesADrainedMachineOnlyIfItIsUnchanged(t *testing.T) {
 	for name, hasChanged := range map[string]bool{"the Machine is unchanged": false, "the Machine has changed": true} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -123,6 +125,7 @@ func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
 			o.Cluster.Namespace = o.ScheduledMachine.Namespace
 			a := actorWith(o.ScheduledMachine, o.Cluster, o.Machine)
 			a.Observer.Drainer = &drain.Drainer{}
+			a.StoreFailure = func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s }
 			if hasChanged {
 				g.Expect(a.Client.Update(t.Context(), o.Machine.DeepCopy())).To(Succeed())
 			}
@@ -132,7 +135,11 @@ func TestAttemptKeepsADrainOnlyIfTheConfirmedMachineIsUnchanged(t *testing.T) {
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(confirmed.Freshness).To(Equal(state.Live))
 			g.Expect(confirmed.Node.NeedsDrain).To(BeTrue())
-			g.Expect(done.Drain == nil).To(Equal(hasChanged))
+
+			g.Expect(a.deleteMachine(t.Context(), confirmed, "", ptr.Deref(done.Drain, drain.Report{}))).Error().NotTo(HaveOccurred())
+			stored, err := object.Find[clusterv1.Machine](t.Context(), a.Client, client.ObjectKeyFromObject(o.Machine))
+			g.Expect(err).NotTo(HaveOccurred())
+			g.Expect(stored != nil && stored.DeletionTimestamp.IsZero()).To(Equal(hasChanged))
 		})
 	}
 }

@@ -38,7 +38,8 @@ const (
 	Create
 	// UpdateMachine patches the Machine in place.
 	UpdateMachine
-	// RecordShutdown stores the start or the cancellation of the grace period on the Machine.
+	// RecordShutdown stores the start or the cancellation of the grace period on the Machine. Without a grace period, it also
+	// starts the drain.
 	RecordShutdown
 	// StartDrain stores the start of the manager's own drain on the Machine.
 	StartDrain
@@ -77,7 +78,7 @@ type Step struct {
 	RequeueAt time.Time
 	// DeletionCause explains in the Event and the log why the Machine is being deleted.
 	DeletionCause string
-	// Progress is the state of the drain that StartDrain and StoreDrain write.
+	// Progress is the state of the drain that RecordShutdown, StartDrain and StoreDrain write.
 	Progress shutdown.Drain
 	// Postponed is set if the write was not sent because similar requests are hanging.
 	Postponed *throttle.Postponement

@@ -202,6 +202,18 @@ func (o *Observer) readWithoutMachine(ctx context.Context, s state.Snapshot) sta
 // the cached snapshot as [state.Outdated], and the watch event for that change triggers the next reconcile.
 // The pool is not read again, because a change of the pool never deletes a Machine that has a host.
 func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
+	return o.confirm(ctx, cached, func(s state.Snapshot) (state.Snapshot, error) { return o.All(ctx, s, state.Live) })
+}
+
+// ConfirmSchedule is like [Observer.Confirm], but keeps the Machine. The caller's next write must fail if that has changed.
+func (o *Observer) ConfirmSchedule(ctx context.Context, cached state.Snapshot) (state.Snapshot, error) {
+	return o.confirm(ctx, cached, func(s state.Snapshot) (state.Snapshot, error) {
+		s.Objects = state.Objects{Freshness: state.Live, Machine: cached.Machine}
+		return o.readForMachine(ctx, s), nil
+	})
+}
+
+func (o *Observer) confirm(ctx context.Context, cached state.Snapshot, addObjects func(state.Snapshot) (state.Snapshot, error)) (state.Snapshot, error) {
 	outdated := cached
 	outdated.Freshness = state.Outdated
 
@@ -228,7 +240,7 @@ func (o *Observer) Confirm(ctx context.Context, cached state.Snapshot) (state.Sn
 		return outdated, nil
 	}
 
-	current, err := o.All(ctx, state.Evaluate(in, cached.Now).WithPool(cached.FromPool), state.Live)
+	current, err := addObjects(state.Evaluate(in, cached.Now).WithPool(cached.FromPool))
 	if err == nil && current.Want != cached.Want {
 		return outdated, nil
 	}
