@@ -72,6 +72,10 @@ func newFlagSet() *pflag.FlagSet {
 	flags.DurationSliceVar(&hostStarts, "host-start", []time.Duration{0, 2 * time.Minute}, "Run machine-cost once for each of these times that a host needs to start")
 	flags.BoolVar(&skipRest, "skip-rest", false, "Measure only the window in machine-cost, and not the rest of the day")
 	flags.IntVar(&otherPods, "other-pods", 0, "Add this many unrelated Pods to the workload cluster of first-pod and closing")
+	flags.IntVar(&otherBudgets, "other-budgets", 0, "Add this many unrelated PodDisruptionBudgets to the namespace of the Pods in closing")
+	flags.IntVar(&podsPerHost, "pods-per-host", 10, "Run this many Pods on each host in closing")
+	flags.IntSliceVar(&budgetShares, "budget-percent", []int{0, 50}, "Run closing once for each of these shares of a host's Pods that a budget lets go. 0 stands for no budget")
+	flags.BoolVar(&closesPool, "pool", false, "Close one pool instead of ScheduledMachines in closing")
 	flags.DurationVar(&workloadDelay, "workload-delay", 0, "Delay each request of both managers to the workload cluster of first-pod and closing")
 	flags.Usage = func() {
 		fmt.Printf(`make bench runs the benchmarks of docs/benchmarks.md and prints their results. Benchmarks with real nodes need root.

@@ -20,6 +20,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -32,51 +33,67 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
 	hostbootstrapv1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/bootstrap/v1beta2"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend/simulated"
 )
 
-const (
-	podsPerHost = 10
-	// A Pod is Ready podStartTime after its binding, and is gone podStopTime after its eviction.
-	podStartTime, podStopTime = 2 * time.Second, 5 * time.Second
-	// hostsPerSpare is the number of hosts whose Pods fit on one spare Node.
-	hostsPerSpare = 10
-	spareLabel    = "example.com/spare"
+// These command-line options give the closing its shape.
+var (
+	podsPerHost int
+	// budgetShares holds the percentage of a host's Pods that may be unavailable, for each comparison. 0 stands for no budget.
+	budgetShares []int
+	closesPool   bool
 )
 
-// budget is the PodDisruptionBudget for the Pods of each host. There is none if maxUnavailable is 0.
-type budget struct {
-	description    string
-	maxUnavailable int32
-}
+const (
+	// A Pod is Ready podStartTime after its binding, and is gone podStopTime after its eviction.
+	podStartTime, podStopTime = 2 * time.Second, 5 * time.Second
+	podsPerSpare              = 100
+	spareLabel                = "example.com/spare"
+)
 
-var budgets = []budget{{"no budget", 0}, {"budget for half of the Pods", podsPerHost / 2}}
+// budget is the PodDisruptionBudget for the Pods of each host, as the percentage that may be unavailable. There is none for 0.
+type budget int
+
+func (b budget) String() string {
+	if b == 0 {
+		return "no budget"
+	}
+	return fmt.Sprintf("budget for %d%% of the Pods", int(b))
+}
 
 // closing holds the results of one trial.
 type closing struct {
 	// deleted holds the time until each host was deleted.
 	deleted  durations
 	requests workloadRequests
+	// peakMemory is that of this provider, in bytes.
+	peakMemory int64
 }
 
 // timeClosing closes n hosts that run Pods. It compares the end of the window of ScheduledMachines with the deletion of
 // plain Machines, which Cluster API drains.
 func timeClosing(ctx context.Context, bed *testbed, n int) (rows []row, err error) {
-	for _, b := range budgets {
+	for _, share := range budgetShares {
+		b := budget(share)
 		ours, theirs, err := compare(ctx, bed, func(ctx context.Context, t trial) (closing, error) { return t.closeHosts(ctx, n, b) })
 		if err != nil {
 			return nil, err
 		}
 
-		sample := bed.describe("%d hosts, %s", n, b.description)
+		sample := bed.describe("%d hosts with %d Pods, %s", n, podsPerHost, b)
+		if closesPool {
+			sample += ", one pool"
+		}
 		ratios := fmt.Sprintf("median %.2f, 95th percentile %.2f",
 			ours.deleted.median().Seconds()/theirs.deleted.median().Seconds(), ours.deleted.p95().Seconds()/theirs.deleted.p95().Seconds())
 		rows = append(rows,
 			row{"Ratio of this provider's time to Cluster API's", ratios, sample},
 			row{"Time to close a host: this provider", ours.deleted.describe(), sample},
 			row{"Time to close a host: Cluster API", theirs.deleted.describe(), sample},
+			row{"Peak memory of this provider", fmt.Sprintf("%d MiB", ours.peakMemory>>20), sample},
 			row{"Requests per host to the workload cluster: this provider", describeCounts(ours.requests.ours, n), sample},
 			row{"Requests per host to the workload cluster: Cluster API after this provider", describeCounts(ours.requests.theirs, n), sample},
 			row{"Requests per host to the workload cluster: Cluster API alone", describeCounts(theirs.requests.theirs, n), sample},
@@ -90,12 +107,8 @@ func (t trial) closeHosts(ctx context.Context, n int, b budget) (closing, error)
 		return closing{}, err
 	}
 
-	var deleted timeline
-	if err := t.watch(ctx, t.env.Client, &infrav1.HostMachineList{}, func(event watch.EventType, host client.Object) {
-		if event == watch.Deleted {
-			deleted.note(host.GetName())
-		}
-	}); err != nil {
+	deleted, err := t.watchHostDeletions(ctx)
+	if err != nil {
 		return closing{}, err
 	}
 
@@ -111,23 +124,46 @@ func (t trial) closeHosts(ctx context.Context, n int, b budget) (closing, error)
 		return closing{}, err
 	}
 
-	err := untilRunning(ctx, t.env, testbedCluster, sparesFor(n), untilInterval) // Cluster API deletes the Nodes last.
-	return closing{deleted: deleted.since(func(string) time.Time { return began }), requests: t.proxy.takeRequests()}, err
+	if err := untilRunning(ctx, t.env, testbedCluster, sparesFor(n), untilInterval); err != nil { // Cluster API deletes the Nodes last.
+		return closing{}, err
+	}
+
+	result := closing{deleted: deleted.since(func(string) time.Time { return began }), requests: t.proxy.takeRequests()}
+	if !t.hasManager {
+		return result, nil
+	}
+	usage, err := process.UsageOf(t.managerPid)
+	result.peakMemory = int64(usage.Peak)
+	return result, err
 }
 
-func sparesFor(hosts int) int { return (hosts + hostsPerSpare - 1) / hostsPerSpare }
+// watchHostDeletions notes the deletion of each host of the trial.
+func (t trial) watchHostDeletions(ctx context.Context) (*timeline, error) {
+	deleted := &timeline{}
+	return deleted, t.watch(ctx, t.env.Client, &infrav1.HostMachineList{}, func(event watch.EventType, host client.Object) {
+		if event == watch.Deleted && strings.HasPrefix(host.GetName(), t.name) {
+			deleted.note(host.GetName())
+		}
+	})
+}
+
+func sparesFor(hosts int) int { return (hosts*podsPerHost + podsPerSpare - 1) / podsPerSpare }
 
 // startBusyHosts starts n hosts with their Pods. The spare Nodes come last, so that they get only the replacements.
 func (t trial) startBusyHosts(ctx context.Context, n int, b budget) error {
 	var running timeline
-	if err := errors.Join(t.createHosts(ctx, n), t.runPods(ctx, &running)); err != nil {
+	if err := errors.Join(t.createHosts(ctx, n), t.createOtherBudgets(ctx), t.runPods(ctx, &running)); err != nil {
 		return err
 	}
 	if err := untilRunning(ctx, t.env, testbedCluster, n, untilInterval); err != nil {
 		return err
 	}
 
-	if err := each(n, "creating Deployments", func(i int) error { return t.createApp(ctx, t.hostName(i), b) }); err != nil {
+	hosts, err := machinesOf(ctx, t.env, testbedCluster)
+	if err != nil {
+		return err
+	}
+	if err := each(n, "creating Deployments", func(i int) error { return t.createApp(ctx, hosts[i].Status.NodeRef.Name, b) }); err != nil {
 		return err
 	}
 	if err := running.untilReachedBy(ctx, n*podsPerHost, "Pods are running"); err != nil {
@@ -146,11 +182,14 @@ func (t trial) startBusyHosts(ctx context.Context, n int, b budget) error {
 	return idleFor(ctx, restTime) // The heartbeats of the Nodes never let the writes stop.
 }
 
-// hostName is also the name of the host's Machine, Node and Deployment.
+// hostName is the name of a host's Machine, unless it is in a pool.
 func (t trial) hostName(i int) string { return fmt.Sprintf("%s-host-%d", t.name, i) }
 
 // createHosts creates ScheduledMachines without a grace period, or plain Machines for the peer. No drain times out.
 func (t trial) createHosts(ctx context.Context, n int) error {
+	if closesPool {
+		return t.createOpenPool(ctx, n)
+	}
 	if !t.hasManager {
 		return each(n, "creating Machines", func(i int) error { return t.createMachine(ctx, t.hostName(i), nil) })
 	}
@@ -164,6 +203,23 @@ func (t trial) createHosts(ctx context.Context, n int) error {
 		sm.Spec.NodeDrainTimeout = "1h"
 		return t.env.Client.Create(ctx, sm)
 	})
+}
+
+// createOpenPool creates a MachineDeployment, and a ScheduledPool that follows the trial's SharedSchedule unless it is the peer's.
+func (t trial) createOpenPool(ctx context.Context, n int) error {
+	err := errors.Join(
+		t.env.AddMachineTemplates(ctx, t.name, infrav1.HostMachineSpec{}),
+		t.env.Client.Create(ctx, environment.MachineDeployment(testbedCluster, t.name, t.name, int32(n))),
+	)
+	if err != nil || !t.hasManager {
+		return err
+	}
+
+	sp := environment.ScheduledPool(testbedCluster, t.name)
+	sp.Spec.Schedule = v1alpha1.Schedule{Ref: &v1alpha1.ScheduleReference{Name: t.name}}
+	sp.Spec.Inside.Replicas = new(int32(n))
+	sp.Spec.NodeDrainTimeout = "1h"
+	return errors.Join(t.env.Client.Create(ctx, &v1alpha1.SharedSchedule{ObjectMeta: t.meta(), Spec: environment.AlwaysOpen()}), t.env.Client.Create(ctx, sp))
 }
 
 func (t trial) createMachine(ctx context.Context, name string, nodeLabels map[string]string) error {
@@ -193,12 +249,23 @@ func (t trial) createApp(ctx context.Context, host string, b budget) error {
 	}}
 
 	app := deploymentOf(template, podsPerHost)
-	if err := t.workload.Create(ctx, app); err != nil || b.maxUnavailable == 0 {
+	if err := t.workload.Create(ctx, app); err != nil || b == 0 {
 		return err
 	}
 	return t.workload.Create(ctx, &policyv1.PodDisruptionBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: appsNamespace, Name: host},
-		Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt32(b.maxUnavailable)), Selector: app.Spec.Selector},
+		Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt(max(podsPerHost*int(b)/100, 1))), Selector: app.Spec.Selector},
+	})
+}
+
+// createOtherBudgets creates budgets that select no Pod. The API server reads them for each eviction in their namespace.
+func (t trial) createOtherBudgets(ctx context.Context) error {
+	return each(otherBudgets, "creating other budgets", func(i int) error {
+		name := fmt.Sprintf("other-%d", i)
+		return t.workload.Create(ctx, &policyv1.PodDisruptionBudget{
+			ObjectMeta: metav1.ObjectMeta{Namespace: appsNamespace, Name: name},
+			Spec:       policyv1.PodDisruptionBudgetSpec{MaxUnavailable: new(intstr.FromInt(1)), Selector: &metav1.LabelSelector{MatchLabels: podTemplate(name).Labels}},
+		})
 	})
 }
 
@@ -218,11 +285,16 @@ func (t trial) runPods(ctx context.Context, running *timeline) error {
 	})
 }
 
-// beginClosing ends the window. For the peer, it deletes the Machines concurrently, which is faster than kubectl.
+// beginClosing ends the window. For the peer, it scales the pool down, or deletes the Machines concurrently, which is faster than kubectl.
 func (t trial) beginClosing(ctx context.Context, n int) error {
 	if t.hasManager {
 		return environment.Edit(ctx, t.env.Client, &v1alpha1.SharedSchedule{ObjectMeta: t.meta()}, func(s *v1alpha1.SharedSchedule) {
 			s.Spec = environment.NeverOpen()
+		})
+	}
+	if closesPool {
+		return environment.Edit(ctx, t.env.Client, &clusterv1.MachineDeployment{ObjectMeta: t.meta()}, func(md *clusterv1.MachineDeployment) {
+			md.Spec.Replicas = new(int32(0))
 		})
 	}
 	return each(n, "deleting Machines", func(i int) error {

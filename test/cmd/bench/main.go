@@ -55,6 +55,7 @@ var benchmarks = []benchmark{
 	{"schedule", "Compute the next schedule transition", 1_000_000, "calls per schedule", false, nextTransition},
 	{"first-pod", "Time the first Pod of each new Node, compared with a taint in the bootstrap template", 200, "Nodes", false, onTestbed(timeFirstPods)},
 	{"closing", "Time the closing of hosts with Pods, compared with Cluster API's drain", 200, "hosts", false, onTestbed(timeClosing)},
+	{"neighbor", "Time a start and a closing in one Cluster, while hosts close in another whose API server is slow", 40, "hosts", false, timeNeighbor},
 	{"machine-cost", "Count the requests and CPU time of a day of ScheduledMachines", 200, "Machines", false, measureHosts},
 	{"pool-cost", "Count the requests and CPU time of a window of one pool", 200, "Machines", false, atTwoSizes(asOnePool.measureWindow)},
 	{"selector", "Scale the pools of one selector", 100, "pools", false, scaleSelectedPools},

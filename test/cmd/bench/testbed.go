@@ -36,6 +36,7 @@ import (
 // These command-line options apply to the benchmarks that run on a testbed.
 var (
 	otherPods     int
+	otherBudgets  int
 	workloadDelay time.Duration
 )
 
@@ -148,6 +149,9 @@ func (b *testbed) describe(format string, args ...any) string {
 	sample := fmt.Sprintf(format, args...)
 	if otherPods > 0 {
 		sample += fmt.Sprintf(", %d other Pods", otherPods)
+	}
+	if otherBudgets > 0 {
+		sample += fmt.Sprintf(", %d other budgets", otherBudgets)
 	}
 	if workloadDelay > 0 {
 		sample += fmt.Sprintf(", API server %s away", formatDuration(workloadDelay))

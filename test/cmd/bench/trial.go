@@ -40,6 +40,7 @@ type trial struct {
 	name string
 	// hasManager is false for the peer.
 	hasManager bool
+	managerPid int
 	// fail ends the trial with an error of a background task.
 	fail context.CancelCauseFunc
 }
@@ -68,17 +69,19 @@ func compare[R any](ctx context.Context, bed *testbed, measure func(context.Cont
 // runTrial calls measure, and then deletes the Pods and Machines. The manager runs only if hasManager is true.
 func (b *testbed) runTrial(ctx context.Context, hasManager bool, measure func(context.Context, trial) error) (err error) {
 	b.trials++
+	managerPid := 0
 	if hasManager {
 		manager, startErr := startManager(ctx, b.env, "--pool-settling-time=0s")
 		if startErr != nil {
 			return startErr
 		}
 		defer func() { err = errors.Join(err, manager.Stop()) }()
+		managerPid = manager.Pid()
 	}
 
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
-	t := trial{testbed: b, name: fmt.Sprintf("trial-%d", b.trials), hasManager: hasManager, fail: fail}
+	t := trial{testbed: b, name: fmt.Sprintf("trial-%d", b.trials), hasManager: hasManager, managerPid: managerPid, fail: fail}
 	if err := measure(ctx, t); err != nil {
 		return errors.Join(context.Cause(ctx), err)
 	}

@@ -20,6 +20,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -32,6 +33,8 @@ import (
 // has no reads of Pods.
 type workloadProxy struct {
 	*fault.Proxy
+	// delay holds a time.Duration.
+	delay atomic.Int64
 
 	mu       sync.Mutex
 	requests workloadRequests
@@ -47,13 +50,14 @@ func startWorkloadProxy(target *rest.Config, delay time.Duration) (*workloadProx
 	}
 
 	p := &workloadProxy{Proxy: proxy}
+	p.delay.Store(int64(delay))
 	p.takeRequests()
 	proxy.OnRequest(func(r *http.Request) fault.Action {
 		if r.UserAgent() == simulated.UserAgent { // The kubelets use the same kubeconfig, but are next to the API server.
 			return fault.Pass
 		}
 		p.count(r)
-		return holdFor(delay)
+		return holdFor(time.Duration(p.delay.Load()))
 	})
 	return p, nil
 }
@@ -71,6 +75,9 @@ func (p *workloadProxy) count(r *http.Request) {
 		return
 	}
 	key := strings.TrimSuffix(request.Verb+" "+request.Resource+"/"+request.Subresource, "/")
+	if request.Verb == "list" && r.URL.Query().Get("resourceVersion") == "0" {
+		key = "cached " + key
+	}
 
 	p.mu.Lock()
 	defer p.mu.Unlock()
