@@ -47,7 +47,7 @@ func EffectOn(pod *corev1.Pod, budgets []policyv1.PodDisruptionBudget) Effect {
 		return Harmless
 	case isBlocked(pod, budgets):
 		return Blocked
-	case losesWork(pod):
+	case LossOf(pod) != NoLoss:
 		return LosesWork
 	default:
 		return Harmless
@@ -80,16 +80,17 @@ func selects(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 func allowsEviction(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
 	isMet := budget.Status.DesiredHealthy > 0 && budget.Status.CurrentHealthy >= budget.Status.DesiredHealthy
 	letsUnreadyPodsGo := isMet || ptr.Deref(budget.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow
-	return budget.Status.DisruptionsAllowed > 0 || !isReady(pod) && letsUnreadyPodsGo
+	return budget.Status.DisruptionsAllowed > 0 || !IsReady(pod) && letsUnreadyPodsGo
 }
 
 // AreAlikeForBudgets reports whether any disruption budget gives the same answer for two Pods.
 func AreAlikeForBudgets(a, b *corev1.Pod) bool {
 	haveSameBudgets := a.Namespace == b.Namespace && maps.Equal(a.Labels, b.Labels)
-	return haveSameBudgets && a.Status.Phase == b.Status.Phase && isReady(a) == isReady(b)
+	return haveSameBudgets && a.Status.Phase == b.Status.Phase && IsReady(a) == IsReady(b)
 }
 
-func isReady(pod *corev1.Pod) bool {
+// IsReady reports whether a disruption budget counts a Pod as healthy.
+func IsReady(pod *corev1.Pod) bool {
 	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
 		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
 	})

@@ -31,8 +31,8 @@ import (
 )
 
 const (
-	// safeToEvictAnnotation is Cluster Autoscaler's way for a Pod to state whether an eviction would cost it work.
-	safeToEvictAnnotation = "cluster-autoscaler.kubernetes.io/safe-to-evict"
+	// SafeToEvictAnnotation is Cluster Autoscaler's way for a Pod to state whether an eviction would cost it work.
+	SafeToEvictAnnotation = "cluster-autoscaler.kubernetes.io/safe-to-evict"
 	// doNotDisruptAnnotation is Karpenter's way to state that it would.
 	doNotDisruptAnnotation = "karpenter.sh/do-not-disrupt"
 
@@ -44,22 +44,44 @@ const (
 // LosesNothing reports whether the eviction of a Pod from its Node is known to lose neither work, data nor the Pod itself.
 func LosesNothing(pod *corev1.Pod, node *corev1.Node, now time.Time) bool {
 	switch {
-	case losesWork(pod):
+	case LossOf(pod) != NoLoss:
 		return false
-	case isSafeToEvict(pod) || canReturn(pod, node):
+	case isSafeToEvict(pod) || Accepts(node, pod):
 		return true
 	default: // A claim can be bound to the disk or the zone of this Node.
 		return !slices.ContainsFunc(pod.Spec.Volumes, isClaim) && now.Sub(BoundAt(pod)) < maxAge
 	}
 }
 
-// losesWork reports whether an eviction can lose work, data or the Pod itself, even if another Node has room for the Pod.
-func losesWork(pod *corev1.Pod) bool {
-	losesFiles := slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod) && !isSafeToEvict(pod)
-	return !isReplaced(pod) || optsOut(pod) || losesFiles
+// Loss is the reason why an eviction can lose something, even if another Node has room for the Pod.
+type Loss int
+
+const (
+	// NoLoss applies to all other Pods.
+	NoLoss Loss = iota
+	// NotReplaced means that the Pod has no controller, or one that may have work to repeat.
+	NotReplaced
+	// OptedOut means that the Pod asks not to be evicted.
+	OptedOut
+	// LocalFiles means that the Pod has files that are deleted with it.
+	LocalFiles
+)
+
+// LossOf returns why an eviction can lose work, data or the Pod itself.
+func LossOf(pod *corev1.Pod) Loss {
+	switch {
+	case !isReplaced(pod):
+		return NotReplaced
+	case optsOut(pod):
+		return OptedOut
+	case slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod) && !isSafeToEvict(pod):
+		return LocalFiles
+	default:
+		return NoLoss
+	}
 }
 
-func isSafeToEvict(pod *corev1.Pod) bool { return pod.Annotations[safeToEvictAnnotation] == "true" }
+func isSafeToEvict(pod *corev1.Pod) bool { return pod.Annotations[SafeToEvictAnnotation] == "true" }
 
 // isReplaced reports whether the Pod's controller is known to create another one, which has no work to repeat.
 func isReplaced(pod *corev1.Pod) bool {
@@ -69,7 +91,7 @@ func isReplaced(pod *corev1.Pod) bool {
 }
 
 func optsOut(pod *corev1.Pod) bool {
-	return pod.Annotations[safeToEvictAnnotation] == "false" ||
+	return pod.Annotations[SafeToEvictAnnotation] == "false" ||
 		metav1.HasAnnotation(pod.ObjectMeta, doNotDisruptAnnotation) ||
 		metav1.HasLabel(pod.ObjectMeta, clusterv1.PodDrainLabel)
 }
@@ -81,8 +103,8 @@ func isDeletedWithPod(v corev1.Volume) bool {
 
 func isClaim(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil }
 
-// canReturn reports whether the Node accepts the Pod's replacement. A startup taint only delays that.
-func canReturn(pod *corev1.Pod, node *corev1.Node) bool {
+// Accepts reports whether a Node accepts a Pod's replacement. A startup taint only delays that.
+func Accepts(node *corev1.Node, pod *corev1.Pod) bool {
 	lasting := slices.DeleteFunc(slices.Clone(node.Spec.Taints), func(t corev1.Taint) bool { return taints.IsStartupKey(t.Key) })
 	fits, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(node) // An invalid term matches no Node.
 	return fits && !node.Spec.Unschedulable && gate.ToleratesAll(pod.Spec.Tolerations, lasting)
