@@ -33,6 +33,8 @@ const (
 	// ScheduledMachine, it also exists from the timeout of any drain until the host is deleted. Its time is
 	// the start of that drain. If the Machine disappears while the manager is down, this condition shows that Pods may have stopped.
 	DrainBlockedCondition = "DrainBlocked"
+	// HostKeptCondition exists while a Machine runs whose overdue drain was cancelled by a window.
+	HostKeptCondition = "HostKept"
 )
 
 // Reasons that report a missing Node or an unwanted host.
@@ -46,6 +48,9 @@ const (
 	// DrainBlockedReason: an eviction was refused, usually by a disruption budget, and the host is not overdue yet. The
 	// message names the Pod. This is no warning. A pool has this reason only in its verdict.
 	DrainBlockedReason = "DrainBlocked"
+	// HostKeptReason: a window has cancelled a drain that was overdue, so the host has not stopped. The message names the Pod.
+	// This is a warning, and lasts until a closing succeeds or a user runs the command in the message.
+	HostKeptReason = "HostKept"
 	// LastWindowFailedReason: the last window ended without the Nodes that it needed. The message gives the time and the
 	// cause. This is a warning, and lasts until a Node is usable again.
 	LastWindowFailedReason = "LastWindowFailed"

@@ -54,7 +54,7 @@ func TestRequestsOfAWindowAndOfAnHourAtRest(t *testing.T) {
 		// The inputs are confirmed before the first eviction, and again before the deletion. The Pod needs a minute to stop.
 		closing := map[string]int{
 			"get ScheduledMachine": 2, "get Machine": 1, "get Cluster": 2, "get SharedSchedule": 2, "get ScheduleOverride": 4, "list BookingList": 2,
-			"list MachineDrainRuleList": 7, "patch Machine": 2, "delete Machine": 1, "status ScheduledMachine": 4, "Event": 2,
+			"list MachineDrainRuleList": 7, "patch Machine": 2, "delete Machine": 1, "status ScheduledMachine": 4, "Event": 3,
 		}
 		checks := map[string]int{"dry run HostConfig": 1, "dry run HostMachine": 1, "dry run Machine": 1, "get Secret": 1}
 		for _, phase := range []struct {

@@ -41,7 +41,7 @@ var conditionSections = []section{{
 		"reason as `Ready`.",
 	id:    "Condition types of a ScheduledMachine",
 	block: "ReadyCondition",
-	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition", "DrainBlockedCondition"},
+	add:   []string{"NodeCordonedCondition", "NodeGatedCondition", "NodeLeftBehindCondition", "IdleCheckFailedCondition", "DrainBlockedCondition", "HostKeptCondition"},
 }, {
 	text: "### Ready\n\n" +
 		"If no Machine is scheduled, `Ready` has the reason of `ScheduleActive`. If another condition reports a problem,\n" +
@@ -104,7 +104,7 @@ var conditionSections = []section{{
 	text: "### Verdict\n\n" +
 		"`status.verdict` has the reason of the most important condition, or one of these reasons, for which the manager also emits a Warning Event.",
 	id:  "Reasons of the verdict of a ScheduledMachine",
-	add: []string{"LastWindowFailedReason", "DrainTimedOutReason", "VolumeDetachTimedOutReason"},
+	add: []string{"LastWindowFailedReason", "DrainTimedOutReason", "VolumeDetachTimedOutReason", "HostKeptReason"},
 }, {
 	text: "The verdict of a ScheduledMachine or a pool can also have this reason, without an Event.",
 	id:   "Reasons of a verdict about declared taints",

@@ -75,6 +75,18 @@ func (f *Finding) Raise(other Finding) {
 	}
 }
 
+// WithBlockedDrain keeps a refused eviction visible, whatever else the finding is about. HostNotDeleted already describes it.
+func (f Finding) WithBlockedDrain(report string) Finding {
+	switch {
+	case f.Reason == v1alpha1.DrainBlockedReason || f.Reason == v1alpha1.HostNotDeletedReason:
+		return f
+	case f.NeedsAttention():
+		return f.followedBy(report)
+	default:
+		return Of(v1alpha1.DrainBlockedReason, report)
+	}
+}
+
 var rules = func() map[string]Rule {
 	all := map[string]Rule{}
 	for _, row := range Reasons {

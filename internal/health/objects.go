@@ -77,6 +77,10 @@ func judgeScheduledMachine(sm *v1alpha1.ScheduledMachine, now time.Time) Finding
 		f.Raise(Of(tainted.Reason, tainted.Message))
 	}
 
+	if ready := readyOf(sm); ready.Reason == v1alpha1.DrainBlockedReason && !conditions.IsTrue(sm, v1alpha1.PausedCondition) {
+		f = f.WithBlockedDrain(ready.Message)
+	}
+
 	hasOutlivedCluster := f.Reason == v1alpha1.ClusterNotFoundReason && sm.Status.LastScheduledTime != nil
 	isLeaving := sm.Status.Phase == v1alpha1.PhaseShuttingDown || !sm.DeletionTimestamp.IsZero()
 	switch {

@@ -88,7 +88,7 @@ var Reasons = []struct {
 	{Rule{Health: Warning}, []string{"BlocksDaemonSets", "GatesPending"}},
 	{Rule{Health: Warning}, []string{"TooManyPools"}},
 	{Rule{Health: Warning}, []string{"StartupKeyDeclared"}},
-	{Rule{Health: Warning}, []string{"DrainTimedOut", "LastWindowFailed", "VolumeDetachTimedOut"}},
+	{Rule{Health: Warning}, []string{"DrainTimedOut", "HostKept", "LastWindowFailed", "VolumeDetachTimedOut"}},
 	{Rule{Health: Warning}, []string{"EarlyPodsRemain", "PodsBypassed"}},
 	// A user has asked for these, so they raise no alert. A pause raises one while it delays something.
 	{Rule{Health: Warning}, []string{"Paused", "ScaledByOthers"}},
@@ -145,6 +145,7 @@ var Conditions = []struct {
 	{"NodeHeld", metav1.ConditionFalse},
 	{"NodeLeftBehind", metav1.ConditionTrue},
 	{"IdleCheckFailed", metav1.ConditionTrue},
+	{"HostKept", metav1.ConditionTrue},
 	{"ReclaimArmed", metav1.ConditionFalse},
 	{"ScheduleAtRisk", metav1.ConditionTrue},
 	{"PoolsReported", metav1.ConditionFalse},

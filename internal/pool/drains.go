@@ -18,6 +18,7 @@ package pool
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -59,17 +60,36 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 	}
 }
 
-// describeClusterAPIsDrain describes a blocked drain of a terminating Machine, or returns "". During the manager's drains,
-// that includes a Machine that someone else has removed, for example by scaling the pool down.
-func describeClusterAPIsDrain(removed, all []clusterv1.Machine) string {
+// describeClusterAPIsDrain describes a blocked drain of a terminating Machine, or returns "". That includes a Machine that
+// someone else has removed, for example by scaling the pool down. A rollout alone is expected to wait for budgets.
+func describeClusterAPIsDrain(removed, all []clusterv1.Machine, isRollingOut bool) string {
 	blocked := BlockedDrain(removed)
-	if blocked == "" && len(drainingMachines(all)) > 0 {
+	if blocked == "" && (!isRollingOut || len(drainingMachines(all)) > 0) {
 		blocked = BlockedDrain(all)
 	}
 	if blocked == "" {
 		return ""
 	}
 	return "Cluster API is draining a deleted Machine, and the next window cannot cancel that: " + blocked
+}
+
+// describeKeptHosts describes the first Machine by name that has missed its last closing, and counts the others.
+func describeKeptHosts(machines []clusterv1.Machine) string {
+	var warnings []string
+	for i := range machines {
+		if warning := shutdown.DescribeKept(&machines[i], IsOutdated(&machines[i])); warning != "" {
+			warnings = append(warnings, warning)
+		}
+	}
+
+	switch len(warnings) {
+	case 0:
+		return ""
+	case 1:
+		return warnings[0]
+	default:
+		return fmt.Sprintf("%d hosts were kept. %s", len(warnings), slices.Min(warnings))
+	}
 }
 
 func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) string {

@@ -78,8 +78,10 @@ type Progress struct {
 	DeletionTimeout time.Duration
 	// DrainIsUnlimited is true if Removal describes a drain that no timeout will end.
 	DrainIsUnlimited bool
-	// RefusedDrain describes the first drain of a surplus host in which an eviction has been refused, or is empty.
+	// RefusedDrain describes the first drain in which an eviction has been refused, or is empty.
 	RefusedDrain string
+	// KeptHost is the warning about the first Machine that has missed its last closing, or empty.
+	KeptHost string
 	// RefusalIsUnlimited is true if no timeout will end one of these drains.
 	RefusalIsUnlimited bool
 	// RecheckAfter is the time after which [Progress.Explain] can give another result without an event, or zero.
@@ -169,7 +171,8 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 		}
 	}
 
-	progress.RefusedDrain = describeClusterAPIsDrain(removed, machines)
+	progress.RefusedDrain = describeClusterAPIsDrain(removed, machines, progress.RollingOut)
+	progress.KeptHost = describeKeptHosts(machines)
 	if progress.Surplus > 0 {
 		progress.Removal = cmp.Or(progress.RefusedDrain, deleting, BlockedDrain(machines), fmt.Sprintf("scaling down from %d to %d", p.Replicas()+progress.Surplus, p.Replicas()))
 	}

@@ -45,7 +45,7 @@ const drainTimer = "drains"
 // newDrainer returns the production controller that drains the Nodes of a pool.
 func (m *model) newDrainer(c client.Client, scaler *scaling.Reconciler) reconcile.Reconciler {
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
-	r := &drains.Reconciler{Client: c, APIReader: c, Nodes: connected, Confirm: scaler.ConfirmDrain}
+	r := &drains.Reconciler{Client: c, APIReader: c, Recorder: m.events, Nodes: connected, Confirm: scaler.ConfirmDrain}
 	r.Drainer.Nodes = connected
 	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
 	return r

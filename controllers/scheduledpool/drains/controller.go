@@ -23,6 +23,7 @@ import (
 	"maps"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/tools/record"
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
@@ -56,6 +57,8 @@ type Reconciler struct {
 	Nodes *workload.Nodes
 	// APIReader reads from the management cluster without the cache.
 	APIReader client.Reader
+	// Recorder emits Events on pools.
+	Recorder record.EventRecorder
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, the Machines of all Clusters are reconciled.
 	WatchFilterValue string

@@ -42,7 +42,7 @@ const maxAttemptBytes = 2048
 
 // drain answers the request for a drain with one attempt, and sets its progress and result in desired.
 func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) (ctrl.Result, error) {
-	request, err := r.readRequest(ctx, machine)
+	p, request, err := r.readRequest(ctx, machine)
 	if request.Started.IsZero() || err != nil { // After a pause, the scaler writes a new request.
 		return ctrl.Result{RequeueAfter: drain.PollInterval}, err
 	}
@@ -64,6 +64,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 			Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
 			Confirm:  func(withoutCache bool) (bool, error) { return r.Confirm(ctx, machine, withoutCache) },
 		})
+		report.EmitLostWork(r.Recorder, p.Object)
 	}
 	if report.Postponed {
 		return ctrl.Result{RequeueAfter: report.RetryAfter}, nil
@@ -79,15 +80,15 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, drain.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
 }
 
-// readRequest returns the drain that the scaler has requested, or the zero value.
-func (r *Reconciler) readRequest(ctx context.Context, machine *clusterv1.Machine) (shutdown.Drain, error) {
+// readRequest returns the pool of a Machine, and the drain that the scaler has requested, or the zero value.
+func (r *Reconciler) readRequest(ctx context.Context, machine *clusterv1.Machine) (pool.Pool, shutdown.Drain, error) {
 	p, found, err := pool.OfMember(ctx, r.Client, machine)
 	if !found {
-		return shutdown.Drain{}, err
+		return p, shutdown.Drain{}, err
 	}
 
 	owners, err := schedules.DrainOwners(ctx, pool.Indexed(r.Client), p)
-	return owners.Request(machine), err
+	return p, owners.Request(machine), err
 }
 
 // attemptOf returns the part of a report that is stored on the Machine.

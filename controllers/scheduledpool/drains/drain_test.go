@@ -32,6 +32,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
+	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -57,7 +58,7 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 		WithObjects(objects...).WithObjects(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "jobs"}}).
 		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
-	r := &Reconciler{Client: c, APIReader: c, Nodes: &workload.Nodes{}}
+	r := &Reconciler{Client: c, APIReader: c, Recorder: &record.FakeRecorder{}, Nodes: &workload.Nodes{}}
 	r.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return true, nil }
 	r.Drainer.Nodes = r.Nodes
 	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: c, APIReader: c}

@@ -39,12 +39,15 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/tools/record"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/controllers/noderefutil"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
@@ -79,6 +82,8 @@ type Report struct {
 	IsOver, IsLeftToClusterAPI bool
 	// Handover is the message of an Event. It is set if the drain is left to Cluster API because the manager has failed.
 	Handover string
+	// LostWork is the message of an Event. It names the Pods that have lost work through the evictions of this attempt, if any.
+	LostWork string
 	// Progress must be stored on the Machine.
 	Progress shutdown.Drain
 	// TimesOut is the end of the timeout that is running, or zero.
@@ -93,6 +98,13 @@ type Report struct {
 	IsRefused bool
 	// RetryAfter is the delay before the next attempt.
 	RetryAfter time.Duration
+}
+
+// EmitLostWork emits the Event about the Pods that have lost work, if there are any.
+func (r Report) EmitLostWork(recorder record.EventRecorder, owner runtime.Object) {
+	if r.LostWork != "" {
+		recorder.Event(owner, corev1.EventTypeNormal, v1alpha1.PodsLostWorkEvent, r.LostWork)
+	}
 }
 
 // findings are what an attempt has found on the Node.
@@ -185,6 +197,8 @@ func (d *Drainer) Drain(ctx context.Context, r Request) Report {
 
 	found, result := d.examine(ctx, r)
 	report := r.judge(found)
+	report.LostWork = memory.reportLostWork(ctx, r.Machine)
+	leftToClusterAPI.LostWork = report.LostWork
 	if report.Postponed {
 		return report
 	}

@@ -71,6 +71,8 @@ type round struct {
 	// cordonedSince is the time since which each check has found the cordon, or zero.
 	cordonedSince time.Time
 	witness       witness
+	// lostWork tells for each evicted Pod that has lost work whether it has been reported. A cached list can show it again.
+	lostWork map[podKey]bool
 	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
 	fewestPods   int
 	progressedAt time.Time
@@ -97,7 +99,7 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 	key := drainKey{machine: client.ObjectKeyFromObject(machine), started: shutdown.DrainOf(machine).Started.Unix()}
 	r, found := d.rounds.Get(key)
 	if !found {
-		r = &round{}
+		r = &round{lostWork: map[podKey]bool{}}
 	}
 	d.rounds.Set(key, r, roundMemory)
 	return r
@@ -235,6 +237,7 @@ func (r *round) evict(ctx context.Context, sender eviction.Client, request evict
 	r.answers[key] = sender.Send(requestCtx, request.pod, request.body)
 	if r.answers[key] == nil {
 		r.witness = witness{uid: key.uid, evictedAt: sent, listedIn: request.listedIn}
+		r.noteEviction(request.pod)
 	}
 	return r.answers[key]
 }

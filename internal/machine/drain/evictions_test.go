@@ -129,3 +129,13 @@ func TestDrainAsksABudgetOnceForItsReplicasAndNamesTheirUIDs(t *testing.T) {
 	g.Expect(d.Drain(t.Context(), f.overdue()).Progress.Stop.GivenUp).To(HaveLen(4))
 	g.Expect(f.evictedUIDs).To(Equal([]types.UID{"db", "web-1", "web-3"}))
 }
+
+func TestDrainNamesEachEvictedPodThatLosesWorkOnce(t *testing.T) {
+	g, f := NewWithT(t), newFixture()
+	f.uncomputedPod = "refused"
+	replica := returned(func(p *corev1.Pod) { p.Spec.Tolerations = nil })
+	d := f.drainer(pod("bare"), pod("refused"), replica, daemonPod())
+
+	g.Expect(d.Drain(t.Context(), f.request()).LostWork).To(Equal("The drain of Machine desk has evicted Pods that lose work: jobs/bare"))
+	g.Expect(d.Drain(t.Context(), f.request()).LostWork).To(BeEmpty())
+}

@@ -153,3 +153,19 @@ func (t Timeouts) Deadline(progress Drain) time.Time {
 		return Deadline(progress.Started, t.Pods)
 	}
 }
+
+// LatestEnd returns the time by which a drain that starts at the given time is over, or zero if it has no limit.
+func (t Timeouts) LatestEnd(start time.Time, hasVolumes bool) time.Time {
+	if t.Pods == 0 || hasVolumes && t.Volumes == 0 {
+		return time.Time{}
+	}
+
+	end := start.Add(t.Pods)
+	if hasVolumes {
+		end = end.Add(t.Volumes)
+	}
+	if !SkipsWait(t.Pods) {
+		end = end.Add(TimeToStop)
+	}
+	return end
+}

@@ -152,3 +152,23 @@ func TestStatusFollowsTheMessageOfARecordedLoss(t *testing.T) {
 		f.g.Expect(f.sp.Status.PoolStatuses[0].LastFailedWindow.Message).To(Equal(message))
 	}
 }
+
+func TestVerdictNamesAKeptHostAndItsNextBlockedDrain(t *testing.T) {
+	f := newFixture(t)
+	shutdown.MarkKept(&f.machines[0].ObjectMeta, f.machines[0], "Pod team/yesterday")
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(
+		HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", v1alpha1.HostKeptReason), HaveField("Message", ContainSubstring("team/yesterday"))))
+
+	f.startDrains()
+	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(HaveField("Reason", v1alpha1.HostKeptReason), HaveField("Message", ContainSubstring("team/db"))))
+}
+
+func TestVerdictNamesTheBlockedDrainOfAMachineThatAUserHasScaledAway(t *testing.T) {
+	f := newFixture(t)
+	f.blockDrain(f.machines[0])
+	f.update()
+	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(MatchRegexp("Cluster API is draining a deleted Machine.*office-0.*default/db"))
+}

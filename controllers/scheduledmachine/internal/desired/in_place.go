@@ -23,10 +23,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/structured-merge-diff/v6/fieldpath"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -57,6 +59,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 		shutdown.UndoSkips(&m.ObjectMeta, v1alpha1.EmergencyReclaimEvent) // The reclaim ended before the deletion started.
 	}
 	if s.CurrentDrain().Started.IsZero() { // The drain was cancelled.
+		markIfKept(s, m)
 		shutdown.Drain{}.SetOn(&m.ObjectMeta)
 	}
 	if s.CurrentDrain().Started.IsZero() || s.IsOrphaning() {
@@ -96,6 +99,15 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 		m.Spec.Version = s.Creation.Version // Without a version, the bootstrap provider would wait forever.
 	}
 	return m
+}
+
+// markIfKept records that a window cancels a drain that the status has reported as overdue.
+func markIfKept(s state.Snapshot, m *clusterv1.Machine) {
+	sm := s.ScheduledMachine
+	wasOverdue := !shutdown.DrainOf(s.Machine).Started.IsZero() && outcome.IsOverdue(sm.Status.Outcome, v1alpha1.HostNotDeletedReason)
+	if wasOverdue && s.IsScheduledToRun() {
+		shutdown.MarkKept(&m.ObjectMeta, s.Machine, conditions.GetMessage(sm, v1alpha1.MachineReadyCondition))
+	}
 }
 
 // unblockDeletion updates the annotations of a terminating Machine. It removes the deletion hooks that have left
@@ -154,7 +166,7 @@ func mergeOwned(current, desired map[string]string, owned []string) map[string]s
 
 // stateAnnotations are the annotations of a Machine that do not come from spec.machineTemplate.
 var stateAnnotations = []string{
-	v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, shutdown.DrainStopAnnotation,
+	v1alpha1.ShutdownSinceAnnotation, shutdown.DrainStartAnnotation, shutdown.DrainEndAnnotation, shutdown.DrainStopAnnotation, shutdown.KeptAnnotation,
 	v1alpha1.SourceHashAnnotation, inputs.EarlyStartAnnotation, v1alpha1.FromPoolAnnotation, v1alpha1.InitialTaintsAnnotation,
 }
 

@@ -110,6 +110,7 @@ func (b *builder) computeStatus() {
 	status.SetOrDelete(b.updated, v1alpha1.ObjectsValidCondition, b.Findings.ObjectsValid)
 	status.SetOrDelete(b.updated, v1alpha1.DrainBlockedCondition, blockedDrain(b.Snapshot))
 	b.setMachineUpToDate()
+	status.SetOrDelete(b.updated, v1alpha1.HostKeptCondition, b.hostKeptCondition())
 	machineReady := b.machineReadyCondition(measured)
 	b.setLeftBehindIfHostRestored(machineReady)
 	status.Set(b.updated, machineReady)

@@ -28,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/preflight"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -75,4 +76,17 @@ func (in Input) machineUpToDateCondition(next state.Comparison) metav1.Condition
 		}
 	}
 	return newCondition(t, metav1.ConditionTrue, v1alpha1.MachineUpToDateReason, "")
+}
+
+// hostKeptCondition returns the warning about a Machine that has missed its last closing, or nil. It needs the new MachineUpToDate.
+func (b *builder) hostKeptCondition() *metav1.Condition {
+	if b.Machine == nil {
+		return nil
+	}
+
+	message := shutdown.DescribeKept(b.Machine, conditions.IsFalse(b.updated, v1alpha1.MachineUpToDateCondition))
+	if message == "" {
+		return nil
+	}
+	return new(newCondition(v1alpha1.HostKeptCondition, metav1.ConditionTrue, v1alpha1.HostKeptReason, message))
 }

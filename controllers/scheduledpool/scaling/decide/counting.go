@@ -58,8 +58,7 @@ func needsCounting(members []Member, surplus int) bool {
 // countDeadline returns the time until which the choice for a drain waits for counts, or zero if it does not wait. An
 // explicit deletion.order needs no count.
 func (o *Observed) countDeadline(members []Member, surplus int) time.Time {
-	hasOrder := o.deletionOrder() != clusterv1.RandomMachineSetDeletionOrder
-	if hasOrder || !podsDecide(members, surplus) || !slices.ContainsFunc(members, Member.awaitsCount) {
+	if o.hasDeletionOrder() || !podsDecide(members, surplus) || !slices.ContainsFunc(members, Member.awaitsCount) {
 		return time.Time{}
 	}
 
@@ -73,4 +72,8 @@ func (o *Observed) countDeadline(members []Member, surplus int) time.Time {
 		return time.Time{}
 	}
 	return asked.Add(countPatience)
+}
+
+func (o *Observed) hasDeletionOrder() bool {
+	return o.deletionOrder() != clusterv1.RandomMachineSetDeletionOrder
 }

@@ -55,6 +55,7 @@ func (d Step) WantsDrainOf(machine string) bool {
 func (o *Observed) AnnotationsOf(d Step, m *clusterv1.Machine, realNow time.Time) map[string]string {
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
 	setShutdown(desired, d.Shutdowns[m.Name])
+	o.updateKept(d, m, desired, realNow)
 	if slices.Contains(d.NewDrains, m.Name) {
 		o.DrainOwners.NewRequest(m, realNow).SetOn(desired)
 	}

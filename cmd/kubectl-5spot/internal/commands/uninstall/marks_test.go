@@ -58,7 +58,7 @@ func TestUninstallKnowsEveryCondition(t *testing.T) {
 	g := NewWithT(t)
 	onlyOnOwnKinds := []string{
 		"Ready", "Stalled", "Paused", "ScheduleActive", "ScheduleValid", "ObjectsValid", "MachineReady", "MachineUpToDate", "ReclaimArmed",
-		"NodeCordoned", "NodeLeftBehind", "IdleCheckFailed", "ExceptionsCurrent", "PoolsReported",
+		"NodeCordoned", "NodeLeftBehind", "IdleCheckFailed", "ExceptionsCurrent", "PoolsReported", "HostKept",
 		"LastWindowFailed", // Bookings and pools each declare this type. The other lists account for the pools' constant.
 	}
 	g.Expect(declaredValues(g, `\w+Condition`)).To(ConsistOf(slices.Concat(machineConditions, poolConditions, onlyOnOwnKinds)),
