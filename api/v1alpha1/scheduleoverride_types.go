@@ -63,6 +63,11 @@ type ScheduleOverrideSpec struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([0-9]{1,6}h)?([0-9]{1,6}m)?([0-9]{1,6}s)?$') && self != '' && duration(self) >= duration('1s') && duration(self) <= duration('24h')`,message=`must be a duration from 1s to 24h in hours, minutes and seconds, such as 10m`
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
+	// endsWithDrain makes the manager delete the override as soon as its target has no Machine left to remove, so that Bookings
+	// apply again. `kubectl 5spot stop --drain-timeout` sets it unless it gets an end time. It applies only with the state Stopped.
+	// +optional
+	EndsWithDrain bool `json:"endsWithDrain,omitempty"`
+
 	// by is the user who requested the override. It must be the caller or a user the caller may impersonate.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package scheduleoverride handles ScheduleOverrides whose target does not exist, for example because its name is
-// misspelled. The controller of the target handles all other overrides.
+// misspelled, and those that end with a drain. The controller of the target handles all other overrides.
 package scheduleoverride
 
 import (
@@ -83,6 +83,10 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 
 	suffix := path.Ext(override.Name)
 	kind, name := targetKinds[suffix], strings.TrimSuffix(override.Name, suffix)
+	if kind != "" && override.Spec.EndsWithDrain && override.Spec.State == v1alpha1.OverrideStopped {
+		return r.deleteAfterDrain(ctx, override, kind, name)
+	}
+
 	// An unknown suffix may belong to a later release. The garbage collector deletes an override with its owner.
 	if kind == "" || slices.ContainsFunc(override.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Kind == kind && o.Name == name }) {
 		return ctrl.Result{}, nil

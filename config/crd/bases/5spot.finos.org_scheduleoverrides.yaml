@@ -72,6 +72,11 @@ spec:
                   the caller or a user the caller may impersonate.
                 maxLength: 1024
                 type: string
+              endsWithDrain:
+                description: |-
+                  endsWithDrain makes the manager delete the override as soon as its target has no Machine left to remove, so that Bookings
+                  apply again. `kubectl 5spot stop --drain-timeout` sets it unless it gets an end time. It applies only with the state Stopped.
+                type: boolean
               nodeDrainTimeout:
                 description: |-
                   nodeDrainTimeout replaces the field of that name in the target until the override expires. It counts from the start of

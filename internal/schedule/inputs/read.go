@@ -88,6 +88,12 @@ func ReadCluster(ctx context.Context, c client.Reader, namespace, name string) (
 	return cluster, nil
 }
 
+// Follows reports whether an object names a SharedSchedule in spec.schedule.ref.
+func Follows(o client.Object, shared client.ObjectKey) bool {
+	ref := ScheduleOf(o).Ref
+	return ref != nil && schedule.ReferenceKey(*ref, o.GetNamespace()) == shared
+}
+
 // ScheduleOf returns the schedule in the spec of a ScheduledMachine, ScheduledPool or SharedSchedule.
 func ScheduleOf(o client.Object) v1alpha1.Schedule {
 	switch o := o.(type) {

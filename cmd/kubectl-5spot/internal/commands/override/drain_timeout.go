@@ -17,6 +17,7 @@ limitations under the License.
 package override
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -32,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
@@ -58,50 +60,42 @@ func formatTimeout(d time.Duration) string {
 	return strings.NewReplacer("h0m0s", "h", "m0s", "m").Replace(d.String())
 }
 
-// decideDrainWithoutEnd chooses an end that covers one drain. It skips a window only if that window is open and has a
-// running Machine.
+var errNoDrain = errors.New("no drain is running or due, so --drain-timeout alone changes nothing. To stop the schedule with this timeout, add --until or --for")
+
+// decideDrainWithoutEnd limits a drain that is running, or that follows a running grace period. It stops nothing else, so
+// that advice from last night is harmless in the morning.
 func (o *overrideOptions) decideDrainWithoutEnd(target overrideTarget, now time.Time) (overrideChange, error) {
+	state := target.PlanWith(target.Override).At(now)
+	isBooked := !schedule.Overridden(state.Reason) && target.bookedUntil(now).After(now)
+	isWanted := state.Wants == schedule.On || isBooked
+	isLeaving := target.isShuttingDown(now) || target.isShrinking() || isSwitchedOff(state) && overrides.HasMachinesToRemove(target.Object)
+	switch {
+	case isWanted && target.isShrinking():
+		return overrideChange{}, target.errActivePool()
+	case (isWanted || !isLeaving) && !target.isDeletingMachine():
+		return overrideChange{}, errNoDrain
+	}
+
 	if target.hasOwnOverride(now) && target.Override.Spec.State == v1alpha1.OverrideStopped {
 		change := o.replaceOverride(target, now, target.Override.Spec.Until.Time, longOverride)
-		if o.reason == "" {
-			change.override.Spec.Reason = target.Override.Spec.Reason
-		}
+		change.override.Spec.EndsWithDrain = target.Override.Spec.EndsWithDrain
+		change.override.Spec.Reason = cmp.Or(o.reason, target.Override.Spec.Reason)
 		return change, nil
 	}
 
-	plan := target.PlanWith(nil)
-	state := plan.At(now)
+	plan := target.PlanWith(target.Override)
 	opens, closes := plan.Edges(now)
-	drained := now.Add(target.timeAroundDrain(now) + o.drainTimeout)
-	isBooked := !schedule.Overridden(state.Reason) && target.bookedUntil(now).After(now)
-	isWanted := plan.Active(now) || isBooked
-
-	var end time.Time
-	detail := "This does not cancel the next window."
+	end := now.Add(target.timeAroundDrain(now) + o.drainTimeout)
 	switch {
-	case isSwitchedOff(state) || state.Wants == schedule.Keep || state.Missing != "":
-		return o.replaceOverride(target, now, drained, longOverride), nil
-	case isWanted && target.isShrinking():
-		return overrideChange{}, target.errActivePool()
-	case isWanted && target.isDeletingMachine():
-		end = instants.Earliest(drained, closes)
-		detail = fmt.Sprintf("To get the next Machine before the override expires, run `kubectl 5spot resume %s -n %s` when this one has been deleted.",
-			target.Ref.Argument(), target.Ref.Namespace)
-	case isWanted:
-		if !plan.Active(now) {
-			closes = instants.Earliest(target.bookedUntil(now), opens)
-		}
-		if closes.IsZero() {
-			return overrideChange{}, errNoWindowEnds
-		}
-		end = instants.Latest(closes, instants.Earliest(drained, opens, target.nextBooking(closes))) // The drain can outlast the window.
-		detail = "This skips the rest of the current window or Booking, which ends " + plan.When(closes) + "."
-	default: // A longer override would block Bookings until the next window.
-		end = instants.Earliest(drained, opens, target.nextBooking(now))
+	case isWanted: // The Machine is being replaced.
+		end = instants.Earliest(end, closes)
+	case state.Wants == schedule.Off && state.Missing == "" && !isSwitchedOff(state):
+		end = instants.Earliest(end, opens, target.nextBooking(now))
 	}
 
 	change := o.replaceOverride(target, now, end, longOverride)
-	change.details = []string{detail, "Until the override expires " + plan.When(end) + ", new Bookings have no effect."}
+	change.override.Spec.EndsWithDrain = true
+	change.details = []string{"This does not cancel the next window.", "New Bookings have no effect until the drain has ended. The override expires " + plan.When(end) + " at the latest."}
 	return change, nil
 }
 
@@ -140,12 +134,7 @@ func (t overrideTarget) isDeletingMachine() bool {
 // isShrinking reports whether a pool of a ScheduledPool is already removing Machines.
 func (t overrideTarget) isShrinking() bool {
 	sp, isPool := t.Object.(*v1alpha1.ScheduledPool)
-	if !isPool {
-		return false
-	}
-
-	reason := conditions.GetReason(sp, v1alpha1.ReadyCondition)
-	return reason == v1alpha1.PoolScalingDownReason || reason == v1alpha1.HostNotDeletedReason || slices.ContainsFunc(t.pools, forecast.PoolChange.IsDraining)
+	return isPool && (overrides.IsShrinking(sp) || slices.ContainsFunc(t.pools, forecast.PoolChange.IsDraining))
 }
 
 // errActivePool rejects a stop that would remove more Machines than those whose drain the user wants to end.

@@ -57,6 +57,7 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 			Type: v1alpha1.MachineReadyCondition, Reason: v1alpha1.WaitingForShutdownGraceReason, Message: "The drain has no time limit",
 		}}
 	}
+	const noDrain = `error: no drain is running or due.*add --until or --for`
 	office := func(edits ...editObjects) overrideTarget { return officeTarget(append(edits, withMachine)...) }
 	booked := func(from, until time.Time) overrideTarget {
 		target := office()
@@ -73,13 +74,13 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		{"a closed window", office(), evening, `Stopped until Dec 21 22:01\noff until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
 		{"a blocked drain", office(blocked), evening, `Stopped until Dec 21 22:01\n.*The Node is being drained`},
 		{"a later Booking", booked(monday(21, 0), monday(24, 0)), evening, `Stopped until Dec 21 21:00\n`},
-		{"a running Booking", booked(noon, monday(23, 30)), evening, `Stopped until Dec 21 23:30\n.*skips the rest`},
-		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, `Stopped until Dec 21 22:01\n`},
+		{"a running Booking", booked(noon, monday(23, 30)), evening, noDrain},
+		{"a start outside the window", office(withOverride(started, monday(22, 0))), evening, noDrain},
 		{"on demand", office(withSchedule(v1alpha1.Schedule{OnDemand: true})), noon, `Stopped until Dec 21 14:01\n`},
-		{"an open window", office(), noon, `Stopped until Dec 21 18:00\n.*when the grace period ends, Mon 2026-12-21 13:00`},
-		{"a grace period that outlasts the window", office(), monday(17, 30), `Stopped until Dec 21 19:31\n`},
-		{"a window that never closes", office(always), noon, `error: the override has no default end time`},
-		{"a replacement", office(deleting), noon, `Stopped until Dec 21 14:01\n.*kubectl 5spot resume sm/office -n team`},
+		{"an open window", office(), noon, noDrain},
+		{"a host that is already gone", officeTarget(), evening, noDrain},
+		{"a window that never closes", office(always), noon, noDrain},
+		{"a replacement", office(deleting), noon, `Stopped until Dec 21 14:01\n.*until the drain has ended`},
 		{"a replacement in a window that never closes", office(always, deleting), noon, `Stopped until Dec 21 14:01\n`},
 		{"killSwitch", office(withKillSwitch, deleting), noon, `Stopped until Dec 21 13:01\noff while spec.killSwitch is true`},
 		{"a long wait for volumes", office(withKillSwitch, slowVolumes), noon, `Stopped until Dec 21 16:01\n`},
@@ -118,6 +119,7 @@ func remedy(kind string, o metav1.Object) string {
 func TestStopGoesOnIfThePodsCannotBeNamed(t *testing.T) {
 	g := NewWithT(t)
 	f, desk := plugintest.SleepingCluster()
+	desk.Status.MachineRef = &v1alpha1.ObjectReference{Name: desk.Name}
 	machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{Namespace: desk.Namespace, Name: desk.Name}, Spec: clusterv1.MachineSpec{ClusterName: "dev"}}
 	machine.Labels = map[string]string{v1alpha1.ScheduledMachineLabel: desk.Name} // A foreground deletion has removed its owner.
 	f.Objects = append(f.Objects, machine)
@@ -129,7 +131,7 @@ func TestStopGoesOnIfThePodsCannotBeNamed(t *testing.T) {
 		g.Expect(out, err).To(MatchRegexp(`Each drain ends 1m after its start.*\n  The Pods on Machine desk cannot be named: .*dev-kubeconfig`))
 		t.Log(out)
 	}
-	g.Expect(server.Find("scheduleoverrides", "", "")).To(ConsistOf(HaveField("Spec.NodeDrainTimeout", "1m")))
+	g.Expect(server.Find("scheduleoverrides", "", "")).To(ConsistOf(And(HaveField("Spec.NodeDrainTimeout", "1m"), HaveField("Spec.EndsWithDrain", true))))
 }
 
 func TestDescribeDrainNamesEachPod(t *testing.T) {
@@ -139,6 +141,7 @@ func TestDescribeDrainNamesEachPod(t *testing.T) {
 
 func TestStopFailsIfTheCRDWouldDropTheDrainTimeout(t *testing.T) {
 	f, desk := plugintest.SleepingCluster()
+	desk.Status.MachineRef = &v1alpha1.ObjectReference{Name: desk.Name}
 	plugintest.LogInToFleet(t, f).BeforeWrite = func(w http.ResponseWriter, r *http.Request) bool {
 		isStrict := r.URL.Query().Get("fieldValidation") == metav1.FieldValidationStrict
 		if isStrict {

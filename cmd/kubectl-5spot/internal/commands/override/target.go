@@ -22,7 +22,6 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
@@ -31,6 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -68,20 +68,13 @@ func (t overrideTarget) hasOwnOverride(now time.Time) bool {
 	return schedule.ActiveOverride(now, t.Override) != nil
 }
 
-// isShuttingDown reports whether the schedule is off, but Machines of the last window still exist. It uses the status,
-// because users who may write overrides often may not read Machines.
+// isShuttingDown reports whether the schedule is off, but Machines of the last window still exist.
 func (t overrideTarget) isShuttingDown(now time.Time) bool {
 	if t.Paused || t.PlanWith(t.Override).At(now).Wants != schedule.Off {
 		return false
 	}
-
-	switch o := t.Object.(type) {
-	case *v1alpha1.ScheduledMachine:
-		return o.Status.MachineRef != nil
-	case *v1alpha1.ScheduledPool:
-		return ptr.Deref(o.Status.InSchedule, false) || slices.Contains([]string{
-			v1alpha1.PoolScalingPendingReason, v1alpha1.PoolScalingDownReason, v1alpha1.HostNotDeletedReason,
-		}, conditions.GetReason(o, v1alpha1.ReadyCondition))
+	if overrides.HasMachinesToRemove(t.Object) {
+		return true
 	}
 	return slices.ContainsFunc(t.members, func(m overrideTarget) bool { return !m.hasOwnOverride(now) && m.isShuttingDown(now) })
 }
