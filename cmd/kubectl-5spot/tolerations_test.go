@@ -98,7 +98,7 @@ func TestExplainAndPreviewNameTheWorkloadsThatDoNotTolerateATaint(t *testing.T) 
 		"explain ma/gpu-1": "gpu-1|plugin|on-gpu-1",
 		"explain md/gpu":   "gpu-0|plugin|on-gpu-0 on-gpu-1",
 		"explain sp/gpu":   "gpu-0|plugin|on-gpu-0 on-gpu-1",
-		"preview sp/gpu":   "gpu-0|plugin|on-gpu-0 on-gpu-1 on-desk",
+		"preview sp/gpu":   "gpu-0|plugin|on-desk on-gpu-0 on-gpu-1",
 	} {
 		g := NewWithT(t)
 		g.Expect(plugin.Execute(t, strings.Fields(line+facts)...)).To(Equal(want), line)
@@ -118,7 +118,7 @@ func TestPreviewOfAnEditNamesThePodsThatItDeletes(t *testing.T) {
 	sp.Name, sp.Spec.NodeTaints = lab.schedule.Name, []v1alpha1.NodeTaint{added}
 	sp.SetGroupVersionKind(kinds.ScheduledPool)
 
-	for edited, pods := range map[client.Object]string{sm: "jobs/on-desk", sp: "jobs/on-gpu-0, jobs/on-gpu-1, jobs/on-desk"} {
+	for edited, pods := range map[client.Object]string{sm: "jobs/on-desk", sp: "jobs/on-desk, jobs/on-gpu-0, jobs/on-gpu-1"} {
 		g := NewWithT(t)
 		edited.SetNamespace(lab.desk.Namespace)
 		manifest, err := json.Marshal(edited)
@@ -160,5 +160,23 @@ func TestCheckOfAClusterSendsTwoListsAndReadsOneNodeOfEachPoolConcurrently(t *te
 
 		g.Expect(plugin.Execute(t, strings.Fields(line)...)).NotTo(ContainSubstring("The tolerations in Cluster"), line)
 		g.Expect(slices.DeleteFunc(workload.Requests(), isDiscovery)).To(ConsistOf(append(want, "GET /api/v1/nodes/desk")), line)
+	}
+}
+
+func TestExplainNamesThePendingPodsThatSelectTheNodeButLackAToleration(t *testing.T) {
+	lab := logInToTaintedLab(t)
+	gpu := map[string]string{"node.cluster.x-k8s.io/pool": "gpu"}
+	for name, spec := range map[string]corev1.PodSpec{
+		"forgot":    {NodeSelector: gpu},
+		"tolerates": {NodeSelector: gpu, Tolerations: []corev1.Toleration{{Key: "gpu", Operator: corev1.TolerationOpExists}}},
+		"elsewhere": {NodeSelector: map[string]string{"disk": "ssd"}},
+		"anywhere":  {},
+	} {
+		lab.workload.Put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "jobs", Name: name}, Spec: spec})
+	}
+
+	for _, target := range []string{"desk", "md/gpu"} {
+		out, _, err := plugin.ExecuteLine(t, "explain "+target)
+		NewWithT(t).Expect(out, err).To(ContainSubstring("These Pending Pods select the Node, but do not tolerate gpu:NoSchedule: jobs/forgot.\n"))
 	}
 }

@@ -208,6 +208,7 @@ func (s shop) expectCleanStopOfASleepingDatabase() {
 		}
 	})
 
+	Expect(string(runPlugin("stop", "sp/"+name, "--for=720h", "--dry-run"))).To(MatchRegexp("Node " + node + " is drained(?s:.*)Blocks the drain: StatefulSet default/ledger .Pod ledger-0"))
 	expectations.Create(ctx, env.Client, environment.Override(pool, v1alpha1.OverrideStopped, now.Now().Add(time.Hour)))
 	Eventually(s.nodes(true)).Should(ContainElement(node))
 	Eventually(expectations.Gone(ctx, env.Client, &infrav1.HostMachine{ObjectMeta: host(node).key()})).WithTimeout(timeout + 2*time.Minute).Should(BeTrue())
@@ -310,6 +311,10 @@ var _ = It("An ordinary Cluster gets all its Nodes in each window, and loses no 
 	for _, day := range []string{"monday", "tuesday"} {
 		By("closing on " + day)
 		s.addWorkOfTheDay(day)
+		var foreseen forecast
+		if day == "monday" { // The plugin has the real time.
+			foreseen = foresee("cluster/" + shopCluster)
+		}
 		now.Jump(closes)
 		for _, sm := range hosts {
 			Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(HaveSuffix(v1alpha1.WaitingForShutdownGraceReason))
@@ -321,6 +326,12 @@ var _ = It("An ordinary Cluster gets all its Nodes in each window, and loses no 
 		Eventually(expectations.Get(ctx, env.Client, hosts[desk])).Should(HaveField("Status.Verdict.Message", ContainSubstring("default/database-0")))
 		for _, node := range slices.DeleteFunc(s.nodes(true)(Default), func(name string) bool { return name == desk }) {
 			Eventually(expectations.Get(ctx, env.Client, pool)).Should(HaveField("Status.Verdict.Message", And(ContainSubstring(node), ContainSubstring("default/web-"))))
+		}
+		if day == "monday" { // The forecast does not pack Pods, so it cannot know that the web service lacks room.
+			Expect(foreseen.nodes).To(ConsistOf(append(s.nodes(true)(Default), spare)))
+			Expect(foreseen.pods["Blocks"]).To(ConsistOf("default/database-0"))
+			Eventually(lostWork(hosts[desk], hosts[spare], md)).Should(ConsistOf(foreseen.pods["LosesWork"]))
+			Expect(len(foreseen.pods["LosesWork"])).To(BeNumerically(">=", 3))
 		}
 		s.create(jobOn(desk, "after-"+day))
 

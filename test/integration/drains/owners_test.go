@@ -161,15 +161,19 @@ func runAdvice(message string, more ...string) string {
 	GinkgoHelper()
 	advice := regexp.MustCompile("`kubectl 5spot ([^`]+)`").FindStringSubmatch(message)
 	Expect(advice).NotTo(BeNil(), message)
+	return string(runPlugin(slices.Concat(strings.Fields(advice[1]), more)...))
+}
+
+func runPlugin(args ...string) []byte {
+	GinkgoHelper()
 	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Plugin)
 	Expect(err).NotTo(HaveOccurred())
 	kubeconfig, err := env.Management.WriteKubeconfig("advice.kubeconfig", env.Management.Config())
 	Expect(err).NotTo(HaveOccurred())
 
-	args := slices.Concat(strings.Fields(advice[1]), more, []string{"--kubeconfig", kubeconfig})
-	output, err := exec.CommandContext(ctx, bin.Path(binaries.Plugin), args...).CombinedOutput()
+	output, err := exec.CommandContext(ctx, bin.Path(binaries.Plugin), append(args, "--kubeconfig", kubeconfig)...).CombinedOutput()
 	Expect(err).NotTo(HaveOccurred(), string(output))
-	return string(output)
+	return output
 }
 
 var _ = DescribeTableSubtree("The drain of", func(start starter) {
@@ -304,6 +308,24 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 		o.expectDeleted()
 		Eventually(expectations.Get(ctx, env.Client, o.owner)).Should(HaveField("Status.Verdict", And(
 			HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("default/"+database.Name)))))
+	})
+
+	It("lets Bookings work again as soon as the drain that a user has given up has ended", func() {
+		o := running("ended")
+		database := o.protect()
+		expectations.Edit(ctx, env.Client, o.owner, func(owner expectations.Conditioned) {
+			switch owner := owner.(type) {
+			case *v1alpha1.ScheduledMachine:
+				owner.Spec.Schedule = environment.NeverOpen()
+			case *v1alpha1.ScheduledPool:
+				owner.Spec.Schedule = environment.NeverOpen()
+			}
+		})
+		o.expectBlockedBy(database)
+
+		runAdvice(strings.Replace(o.message(Default), "--drain-timeout 1m", "--drain-timeout 2s", 1))
+		o.expectDeleted()
+		Eventually(expectations.Gone(ctx, env.Client, environment.Override(o.owner, v1alpha1.OverrideStopped, time.Time{}))).Should(BeTrue())
 	})
 
 	It("names a Pod that its timeout has cost, although the window then opens", func() {

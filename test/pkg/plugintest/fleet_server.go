@@ -31,11 +31,14 @@ import (
 	"sync"
 	"testing"
 
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
+	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/util/rand"
@@ -48,10 +51,12 @@ import (
 
 var servedKinds = map[schema.GroupVersion][]string{
 	v1alpha1.GroupVersion:                           {"ScheduledMachine", "ScheduledPool", "SharedSchedule", "ScheduleOverride", "Booking", "NodeGate", "AetherAddon", "AetherInstallation"},
-	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet"},
+	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet", "MachineDrainRule"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},
-	corev1.SchemeGroupVersion:                       {"Secret", "Node", "Pod"},
+	corev1.SchemeGroupVersion:                       {"Secret", "Node", "Pod", "Namespace", "Service"},
+	policyv1.SchemeGroupVersion:                     {"PodDisruptionBudget"},
+	admissionregistrationv1.SchemeGroupVersion:      {"ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"},
 	appsv1.SchemeGroupVersion:                       {"DaemonSet"},
 
 	{Group: "bootstrap.cluster.x-k8s.io", Version: "v1beta2"}:      {"HostConfigTemplate"},
@@ -201,7 +206,7 @@ func discover(path string) any {
 		}
 		var resources metav1.APIResourceList
 		for _, kind := range kinds {
-			isNamespaced := kind != "SelfSubjectReview" && kind != "Node"
+			isNamespaced := !slices.Contains([]string{"SelfSubjectReview", "Node", "Namespace"}, kind) && version.Group != admissionregistrationv1.GroupName
 			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: strings.ToLower(kind) + "s", Kind: kind, Namespaced: isNamespaced})
 		}
 		return resources
@@ -214,6 +219,11 @@ func discover(path string) any {
 
 func (s *FleetServer) read(r *http.Request, resource, namespace, name string) any {
 	found := s.Find(resource, namespace, name)
+	onNode := fields.ParseSelectorOrDie(r.URL.Query().Get("fieldSelector"))
+	if node, isSelected := onNode.RequiresExactMatch("spec.nodeName"); isSelected {
+		found = slices.DeleteFunc(found, func(pod client.Object) bool { return pod.(*corev1.Pod).Spec.NodeName != node })
+	}
+
 	selector, err := labels.Parse(r.URL.Query().Get("labelSelector"))
 	switch {
 	case err != nil:

@@ -20,6 +20,8 @@ import (
 	_ "embed"
 	"io"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview/webpage"
 )
 
@@ -36,5 +38,12 @@ func (p *Preview) HTML(w io.Writer) error {
 		Effects          []section
 		Workloads        []section
 		NotChecked       []string
-	}{p, p.showsBookedHours(), p.effects(), p.untolerated(), p.notChecked()})
+	}{p, p.showsBookedHours(), p.effects(), append(p.untolerated(), p.closings()...), p.notChecked()})
+}
+
+func (p *Preview) closings() []section {
+	return lists.Map(p.NextClosing, func(report closing.Report) section {
+		heading, lines := report.Text()
+		return section{"Next closing", append([]string{heading}, lines...)}
+	})
 }

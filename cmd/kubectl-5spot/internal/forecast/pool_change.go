@@ -58,7 +58,7 @@ type PoolChange struct {
 // NewPoolChange describes the manager's decision for a pool. cluster may be nil.
 func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) PoolChange {
 	conflict := ownership.PredictConflict(p, cluster, d)
-	d.Obstacle = cmp.Or(lastingObstacle(p, cluster, d), conflict.Obstacle)
+	d.Obstacle = cmp.Or(LastingObstacle(p, cluster, d), conflict.Obstacle)
 	current, result := p.State(), d.Result()
 	message := fmt.Sprintf("changes from %s to %s", current.Describe(), result.Describe())
 	switch period := result.Policy().GracePeriod; {
@@ -89,8 +89,8 @@ func NewPoolChange(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) P
 	}
 }
 
-// lastingObstacle is like [pool.Pool.ObstacleTo], but ignores a reported pin that takeOver will end.
-func lastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) *sizing.Obstacle {
+// LastingObstacle is like [pool.Pool.ObstacleTo], but ignores a reported pin that takeOver will end.
+func LastingObstacle(p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) *sizing.Obstacle {
 	obstacle := p.ObstacleTo(d, cluster)
 	if d.TakesOver() && obstacle != nil && obstacle.Reason == sizing.ReplicasPinnedReason {
 		return d.Obstacle

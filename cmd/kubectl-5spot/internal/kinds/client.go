@@ -63,7 +63,7 @@ func NewClient(cfg *rest.Config) (client.Client, error) {
 func knownKinds() meta.RESTMapper {
 	namespaced := append(slices.Concat(Schedules, Groups),
 		ScheduleOverride, Booking, NodeGate, AetherAddon, AetherInstallation,
-		Machine, clusterv1.GroupVersion.WithKind("MachineSet"),
+		Machine, MachineDrainRule, clusterv1.GroupVersion.WithKind("MachineSet"),
 		appsv1.SchemeGroupVersion.WithKind("Deployment"),
 		coordinationv1.SchemeGroupVersion.WithKind("Lease"),
 		corev1.SchemeGroupVersion.WithKind("Secret"),

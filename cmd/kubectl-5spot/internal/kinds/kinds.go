@@ -48,6 +48,9 @@ var (
 	AetherAddon        = v1alpha1.GroupVersion.WithKind("AetherAddon")
 	AetherInstallation = v1alpha1.GroupVersion.WithKind("AetherInstallation")
 
+	// MachineDrainRule is read for the forecast of a closing.
+	MachineDrainRule = clusterv1.GroupVersion.WithKind("MachineDrainRule")
+
 	// ScheduleOverride is the kind that start and stop write.
 	ScheduleOverride = v1alpha1.GroupVersion.WithKind("ScheduleOverride")
 

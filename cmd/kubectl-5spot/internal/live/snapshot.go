@@ -34,6 +34,7 @@ type snapshot struct {
 	// workloads holds the client of each Cluster, and machines holds the managed Machines of each namespace.
 	workloads memo.Cache[client.ObjectKey, *listing.Client]
 	machines  memo.Cache[string, []situation.Situation]
+	pods      memo.Cache[podsKey, podList]
 	// firstNodes holds the first Node of each Cluster whose agents were read.
 	firstNodes memo.Cache[client.ObjectKey, string]
 	agents     memo.Cache[agentsKey, agentObjects]

@@ -25,7 +25,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/fields"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -35,7 +34,7 @@ import (
 )
 
 // CheckTolerations finds the workloads that do not tolerate declared taints. For each group of targets, it returns the
-// reports that are not empty. Pass all targets of a command in one call, so that each Cluster gets at most two lists.
+// reports that are not empty. Pass all targets of a command in one call, so that each Cluster gets at most three lists.
 // A Cluster gets no request unless one of its targets needs the check. The targets receive the results of the reads.
 func (r Reader) CheckTolerations(ctx context.Context, groups [][]tolerations.Target) [][]tolerations.Report {
 	byCluster := map[client.ObjectKey][]*tolerations.Target{}
@@ -67,7 +66,7 @@ func (r Reader) CheckTolerations(ctx context.Context, groups [][]tolerations.Tar
 				continue
 			}
 			objects := workloads[target.Cluster]
-			report := tolerations.Check(target, objects.daemonSets.Items, objects.pods.Items)
+			report := tolerations.Check(target, objects.daemonSets.Items, objects.pods)
 			if !report.IsEmpty() {
 				reports[i] = append(reports[i], report)
 			}
@@ -78,7 +77,7 @@ func (r Reader) CheckTolerations(ctx context.Context, groups [][]tolerations.Tar
 
 type workloadObjects struct {
 	daemonSets appsv1.DaemonSetList
-	pods       corev1.PodList
+	pods       []corev1.Pod
 }
 
 // readWorkloads lists the DaemonSets and Pods of a Cluster, and adds its Node to each target that only names one. It
@@ -99,21 +98,16 @@ func (r Reader) readWorkloads(ctx context.Context, cluster client.ObjectKey, tar
 		}
 	}
 
-	var podErr error
+	var pods, waiting podList
+	var podErr, waitingErr error
 	if nodes.Len() > 0 {
-		reads.Go(func() { podErr = workload.List(ctx, &objects.pods, podsOn(nodes)) })
+		reads.Go(func() { pods, podErr = r.listPods(ctx, cluster, podsOn(sets.List(nodes)...)) })
 	}
-
+	if nodes.Len() == 1 { // A list for several Nodes has all Pods.
+		reads.Go(func() { waiting, waitingErr = r.listPods(ctx, cluster, podsOn("")) })
+	}
 	err = workload.List(ctx, &objects.daemonSets, client.UnsafeDisableDeepCopy)
 	reads.Wait()
-	return objects, cmp.Or(err, podErr)
-}
-
-// podsOn returns the narrowest selector that includes the Pods of the Nodes. A field selector cannot name several.
-func podsOn(nodes sets.Set[string]) client.MatchingFieldsSelector {
-	const field = "spec.nodeName"
-	if nodes.Len() == 1 {
-		return client.MatchingFieldsSelector{Selector: fields.OneTermEqualSelector(field, sets.List(nodes)[0])}
-	}
-	return client.MatchingFieldsSelector{Selector: fields.OneTermNotEqualSelector(field, "")}
+	objects.pods = slices.Concat(pods.all, waiting.all)
+	return objects, cmp.Or(err, podErr, waitingErr)
 }

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/feature"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -109,7 +110,7 @@ func explainNodeTaints(s Situation) Answer {
 	}
 
 	for _, taint := range unrelatedTaints(s.Node, declared.Taints) {
-		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(taint, declared.copied)))
+		a.addReason(fmt.Sprintf("%s is also present: %s.", taints.Format(taint.NodeTaint), describeOwner(s.Node, taint, declared.copied)))
 	}
 	return a
 }
@@ -164,7 +165,10 @@ func taintSummary(node *corev1.Node, declared Declaration) string {
 	return fmt.Sprintf("Node %s has %d of %d declared taints.", node.Name, len(plan.Unchanged)+len(plan.Satisfied), len(declared.Taints))
 }
 
-func describeOwner(taint taints.Owned, copied []v1alpha1.NodeTaint) string {
+func describeOwner(node *corev1.Node, taint taints.Owned, copied []v1alpha1.NodeTaint) string {
+	if taint.Key == corev1.TaintNodeUnschedulable && shutdown.HasOwnCordon(node) {
+		return "the manager has cordoned the Node for its shutdown, and restores that cordon if it is removed"
+	}
 	if taint.Key == corev1.TaintNodeUnschedulable {
 		return "the Node is cordoned. Unless it is being drained or is under maintenance, run `kubectl uncordon` in the workload cluster"
 	}

@@ -17,15 +17,20 @@ limitations under the License.
 package tolerations
 
 import (
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+	"k8s.io/utils/ptr"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// Pod is a running Pod that does not tolerate a declared taint of its Node, or tolerates it only for a time.
+// Pod is a Pod that does not tolerate a declared taint of its Node, or tolerates it only for a time.
 type Pod struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
@@ -55,6 +60,37 @@ func (t Target) findPods(all []corev1.Pod) (found []Pod) {
 		}
 	}
 	return found
+}
+
+// findPendingPods omits the Pods that select no Node, because each waiting Pod of the cluster would match. It also omits
+// those of DaemonSets, which have their own list.
+func (t Target) findPendingPods(all []corev1.Pod) (found []Pod) {
+	if t.Node == nil {
+		return nil
+	}
+
+	applied := t.appliedTo(t.Node.Name)
+	for i := range all {
+		pod := &all[i]
+		isOfDaemonSet := ptr.Deref(metav1.GetControllerOfNoCopy(pod), metav1.OwnerReference{}).Kind == "DaemonSet"
+		if pod.Spec.NodeName != "" || eviction.HasEnded(pod) || isOfDaemonSet || !selectsNodes(pod) {
+			continue
+		}
+
+		matches, _ := nodeaffinity.GetRequiredNodeAffinity(pod).Match(t.Node) // An invalid term matches no Node.
+		missing := slices.IndexFunc(applied, func(taint corev1.Taint) bool { return !tolerates(pod.Spec.Tolerations, taint) })
+		if matches && missing >= 0 {
+			found = append(found, Pod{Namespace: pod.Namespace, Name: pod.Name, Node: t.Node.Name, Taint: applied[missing].ToString()})
+		}
+	}
+	return found
+}
+
+// selectsNodes ignores a selector for the operating system, which most charts set.
+func selectsNodes(pod *corev1.Pod) bool {
+	selector := maps.Clone(pod.Spec.NodeSelector)
+	delete(selector, corev1.LabelOSStable)
+	return len(selector) > 0 || len(gate.RequiredTerms(&pod.Spec)) > 0
 }
 
 // appliedTo returns the blocking taints of a Node, except those that a known conflict keeps off it.

@@ -56,7 +56,7 @@ func (r Report) Lines(indent string) (lines []string) {
 	case r.Pool != "":
 		lines = append(lines, "The DaemonSets were matched against the labels of Node "+r.Node+".")
 	}
-	return append(lines, describePods(r.Pods)...)
+	return slices.Concat(lines, describePods(r.Pods, Pod.describeEffect), describePods(r.PendingPods, Pod.describeWait))
 }
 
 func (ds DaemonSet) describe(indent string) string {
@@ -80,10 +80,10 @@ func (ds DaemonSet) describe(indent string) string {
 }
 
 // describePods returns one sentence for all Pods on which a taint has the same effect. Deletions sort first.
-func describePods(pods []Pod) (lines []string) {
+func describePods(pods []Pod, describe func(Pod) string) (lines []string) {
 	namesByEffect := map[string][]string{}
 	for _, pod := range pods {
-		effect := pod.describeEffect()
+		effect := describe(pod)
 		namesByEffect[effect] = append(namesByEffect[effect], pod.Namespace+"/"+pod.Name)
 	}
 
@@ -91,6 +91,10 @@ func describePods(pods []Pod) (lines []string) {
 		lines = append(lines, effect+": "+status.JoinWithin(namesByEffect[effect], maxNamesLength)+".")
 	}
 	return lines
+}
+
+func (p Pod) describeWait() string {
+	return "These Pending Pods select the Node, but do not tolerate " + p.Taint
 }
 
 func (p Pod) describeEffect() string {

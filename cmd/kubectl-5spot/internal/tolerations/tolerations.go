@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package tolerations finds the DaemonSets and the running Pods that do not tolerate declared taints. It makes no API
+// Package tolerations finds the DaemonSets and the Pods that do not tolerate declared taints. It makes no API
 // calls. Its findings are no warnings, because keeping workloads off a Node is the purpose of a taint.
 package tolerations
 
@@ -59,13 +59,15 @@ type Report struct {
 	Node       string      `json:"node,omitempty"`
 	DaemonSets []DaemonSet `json:"daemonSets,omitempty"`
 	Pods       []Pod       `json:"pods,omitempty"`
+	// PendingPods holds the Pods without a Node whose own selector or required affinity matches the Node.
+	PendingPods []Pod `json:"pendingPods,omitempty"`
 	// NotChecked is the error that has prevented the check.
 	NotChecked string `json:"notChecked,omitempty"`
 }
 
 // IsEmpty reports whether the check has succeeded, and has found nothing.
 func (r Report) IsEmpty() bool {
-	return len(r.DaemonSets) == 0 && len(r.Pods) == 0 && r.NotChecked == ""
+	return len(r.DaemonSets) == 0 && len(r.Pods) == 0 && len(r.PendingPods) == 0 && r.NotChecked == ""
 }
 
 // Check compares the target with the DaemonSets and Pods of its Cluster, and keeps their order.
@@ -81,6 +83,7 @@ func Check(t Target, daemonSets []appsv1.DaemonSet, pods []corev1.Pod) Report {
 	}
 	report.DaemonSets = t.findDaemonSets(daemonSets)
 	report.Pods = t.findPods(pods)
+	report.PendingPods = t.findPendingPods(pods)
 	return report
 }
 

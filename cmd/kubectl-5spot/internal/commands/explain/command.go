@@ -34,6 +34,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
@@ -51,8 +52,9 @@ func NewCommand(f cli.Factory) *cobra.Command {
 		Use:   "explain (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all)",
 		Short: "Explain the state of a Cluster, a pool, a Machine or a Node",
 		Long: "Explain the state of a Cluster, a pool, a Machine or a Node. The first line has the verdict that `kubectl 5spot status`\n" +
-			"prints, and its cause follows. Times are in the time zone of the schedule. The last section names the DaemonSets\n" +
-			"and the running Pods that do not tolerate a declared taint, if there are any.\n\n" +
+			"prints, and its cause follows. Times are in the time zone of the schedule. One section names the DaemonSets\n" +
+			"and the Pods that do not tolerate a declared taint, if there are any. The last one foresees the next closing: which\n" +
+			"Nodes go, which Pods block or lose work, and what would keep the Cluster from waking.\n\n" +
 			"NAME is a ScheduledMachine, a Machine or Node that `kubectl 5spot nodes` lists, a ScheduledPool, or else a Cluster.\n" +
 			"Use TYPE/NAME, as in kubectl, to select the kind, or to explain a SharedSchedule, a MachineDeployment (md),\n" +
 			"a MachinePool (mp), a NodeGate or a Booking.",
@@ -107,11 +109,12 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			all = append(all, found...)
 			return err
 		})
-		addUntolerated(ctx, selected.Management, all)
+		closings := addWorkloads(ctx, selected.Management, all)
 		if output.Structured() {
 			return cli.PrintResults(output, cmd.OutOrStdout(), all, s.Single(), err)
 		}
 		printExplanations(cmd.OutOrStdout(), all, s.AllNamespaces)
+		closing.Print(cmd.OutOrStdout(), closings)
 		return err
 	}
 	return cmd
@@ -128,11 +131,15 @@ type explanation struct {
 	// Untolerated has the facts of the sections about the workloads that do not tolerate declared taints.
 	Untolerated []tolerations.Report `json:"untolerated,omitempty"`
 
+	// NextClosing has a report for each Cluster in which the object has a running Node that closes.
+	NextClosing []closing.Report `json:"nextClosing,omitempty"`
 	// judgedBy is the object whose verdict applies, and causes holds the messages that follow the verdict.
 	judgedBy selection.Ref
 	causes   []string
 	// taintTargets holds the Nodes from which Untolerated is computed.
 	taintTargets []tolerations.Target
+	// closes holds the objects from which NextClosing is computed.
+	closes []client.Object
 }
 
 // explanationSection is an [situation.Answer] with the field names of the JSON output.
@@ -208,6 +215,11 @@ func (r *explainRun) explainObject(ctx context.Context, management live.Reader, 
 	e := newExplanation(ref, answers)
 	for _, p := range pools {
 		e.taintTargets = append(e.taintTargets, management.PoolTarget(ctx, p))
+		e.closes = append(e.closes, p.Object)
+	}
+	if ref.Kind == kinds.SharedSchedule {
+		shared, _ := management.Get(ctx, ref.Kind, ref.Key()) // It has just been read.
+		e.closes = []client.Object{shared}
 	}
 	return []explanation{e}, nil
 }
@@ -244,7 +256,7 @@ func explainMachines(ctx context.Context, management live.Reader, ref selection.
 		answers = append(answers, explainBookingsOf(ctx, management, s.ScheduledMachine, s.ScheduledMachine)...)
 		ref := selection.RefTo(kinds.ScheduledMachine, s.ScheduledMachine)
 		e := newExplanation(ref, append(answers, explainNoticeAndExceptions(ctx, management, ref)...))
-		e.taintTargets = targets
+		e.taintTargets, e.closes = targets, []client.Object{s.ScheduledMachine}
 		all = append(all, e)
 	}
 	return all, nil

@@ -62,14 +62,14 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 		Use:   "stop (NAME... | TYPE/NAME... | [TYPE] -l SELECTOR | [TYPE] --all) [--until TIME | --for DURATION]",
 		Short: "Stop ScheduledMachines or ScheduledPools until a given time, overriding their schedule",
 		Long: "Stop ScheduledMachines or ScheduledPools until a given time, overriding their schedule. After the grace\n" +
-			"period, a running Node is drained, and its Machine is then deleted.\n\n" +
+			"period, a running Node is drained, and its Machine is then deleted. --dry-run names the Pods that would block or lose work.\n\n" +
 			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
 			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +
 			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" +
 			"With --drain-timeout, the drain ends after that time, counted from its start, and the remaining Pods are deleted.\n" +
-			"The host goes within a minute, unless a volume is still attached. The command names these Pods. Outside a window,\n" +
-			"it skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
+			"The host goes within a minute, unless a volume is still attached. The command names these Pods. Without --until or\n" +
+			"--for, it fails unless a drain is running or due. It then skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
 		Example: `  # Skip the current or next window
   kubectl 5spot stop nightly
 

@@ -31,6 +31,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
@@ -63,6 +64,8 @@ type overrideRun struct {
 	shared map[client.ObjectKey]bool
 	// planned holds the changes that have not been written yet, and unreported those whose result has not been printed.
 	planned, unreported []*objectChange
+	// changed holds the objects whose change has succeeded.
+	changed []client.Object
 	// writeErrs collects the errors of the writes.
 	writeErrs []error
 }
@@ -84,6 +87,7 @@ func (r *overrideRun) applyAll(found selection.Resolved) error {
 	err := found.ForEach(r.cmd, &r.selection, r.plan)
 	r.writePlanned()
 	r.report()
+	r.printClosings()
 	return errors.Join(err, errors.Join(slices.Compact(r.writeErrs)...))
 }
 
@@ -138,6 +142,7 @@ func (r *overrideRun) record(applied *objectChange) error {
 		r.shared[applied.target.Ref.Key()] = true
 	}
 
+	r.changed = append(r.changed, applied.target.Object)
 	r.unreported = append(r.unreported, applied)
 	if r.unreported[0].target.Ref.Kind == kinds.ScheduledMachine { // The results of other kinds can depend on the remaining objects.
 		r.report()
@@ -172,6 +177,13 @@ func (r *overrideRun) report() {
 		}
 	}
 	r.unreported = nil
+}
+
+// printClosings foresees the closings that follow a dry run of stop.
+func (r *overrideRun) printClosings() {
+	if r.cmd.Name() == "stop" && r.dryRun != cli.DryRunNone {
+		closing.Print(r.messages, r.management.After(r.pending).Foresee(r.cmd.Context(), [][]client.Object{r.changed}, r.now).ByCluster)
+	}
 }
 
 // label returns the name of an object in the output. It adds the kind and the namespace if names can be ambiguous.

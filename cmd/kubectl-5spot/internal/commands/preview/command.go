@@ -38,6 +38,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
@@ -65,7 +66,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			"NAME is a ScheduledMachine, or else a ScheduledPool, or else a Cluster. cluster/NAME, md/NAME and mp/NAME select\n" +
 			"all schedules of a Cluster or pool. For a ScheduledPool, the preview adds sizes and machine-hours. For a\n" +
 			"ScheduledMachine, it adds the objects that it creates, its taints, and any conflicts with those on its Node.\n" +
-			"For both, it names the DaemonSets and the running Pods that do not tolerate a declared taint.\n\n" +
+			"For both, it names the DaemonSets and the Pods that do not tolerate a declared taint, and foresees the next closing.\n\n" +
 			"With -f, preview a manifest without applying it. For a SharedSchedule, this lists the pools and ScheduledMachines\n" +
 			"that would change now. It also works without a cluster; the output then lists the checks that were skipped.\n" +
 			"The calendar includes the Bookings in the files. The fields inside bootstrapSpec and infrastructureSpec are\n" +
@@ -128,13 +129,14 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			err = suggestFilenameFlag(previewLive(f, cmd, run, &s), args)
 		}
 		run.addUntolerated(cmd.Context())
+		closings := run.addClosings(cmd.Context())
 		for _, result := range run.results {
 			result.SeePrice(*price)
 		}
 		if output.Structured() {
 			return cli.PrintResults(output, cmd.OutOrStdout(), run.results, s.Single() || s.Empty(), err)
 		}
-		return errors.Join(err, printPreviews(cmd.OutOrStdout(), run.results, output.Format == "html"))
+		return errors.Join(err, printPreviews(cmd.OutOrStdout(), run.results, closings, output.Format == "html"))
 	}
 	return cmd
 }
@@ -161,7 +163,7 @@ func suggestFilenameFlag(err error, args []string) error {
 	return err
 }
 
-func printPreviews(w io.Writer, results []*forecast.Preview, html bool) error {
+func printPreviews(w io.Writer, results []*forecast.Preview, closings []closing.Report, html bool) error {
 	switch {
 	case html && len(results) > 1:
 		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s, or use `kubectl 5spot status -o html`", len(results), results[0].Name)
@@ -170,6 +172,7 @@ func printPreviews(w io.Writer, results []*forecast.Preview, html bool) error {
 	}
 
 	forecast.WriteAll(w, results, useColor(w))
+	closing.Print(w, closings)
 	if total := forecast.Total(results); total != "" {
 		fmt.Fprintf(w, "\n%s\n", total)
 	}
@@ -282,6 +285,8 @@ type previewRun struct {
 	bookings, shownBookings []*v1alpha1.Booking
 
 	results []*forecast.Preview
+	// objects holds the object of each result.
+	objects []client.Object
 	// taintTargets holds the Nodes of each result, which are checked together at the end.
 	taintTargets map[*forecast.Preview][]tolerations.Target
 }
@@ -311,7 +316,7 @@ func (r *previewRun) add(ctx context.Context, object client.Object) (err error) 
 	}
 
 	if err == nil {
-		r.results = append(r.results, result)
+		r.results, r.objects = append(r.results, result), append(r.objects, object)
 	}
 	return err
 }
