@@ -66,6 +66,7 @@ var benchmarks = []benchmark{
 	{"metrics", "Sample and scrape the metrics of a large fleet", 5000, "ScheduledMachines and pools", false, scrapeMetrics},
 	{"status", "Run kubectl 5spot status, compared with kubectl get", 5000, "objects", false, fleetStatus},
 	{"plugin", "Run each command of the plugin against a distant API server, compared with kubectl", 200, "hosts", false, atTwoSizes(timePlugin)},
+	{"plugin-forecast", "Foresee the closing of running hosts with 25 Pods each, compared with kubectl", 200, "hosts", false, timeForecast},
 	{"plugin-offline", "Run the commands of the plugin that need no cluster, compared with kubectl", 2000, "hosts or meetings", false, atTwoSizes(timeOfflinePlugin)},
 	{"taints", "Edit taints, compared with Cluster API", 60, "edits of each kind", false, editTaints},
 	{"starts", "Start Pods with and without Aether's CNI plugin", 50, "Pods of each kind", true, startPods},

@@ -63,7 +63,7 @@ func budget() *policyv1.PodDisruptionBudget {
 	}
 }
 
-// runProtectedPod starts a Pod on the Node, and waits until its budget counts it. No budget protects a Pending Pod.
+// runProtectedPod starts a Pod on the Node, waits until its budget counts it, and shows the forecast of a closing. No budget protects a Pending Pod.
 func (s *scenario) runProtectedPod(ctx context.Context) error {
 	pod, pdb := s.protectedPod(), budget()
 	if err := errors.Join(s.workload.Client.Create(ctx, pod), s.workload.Client.Create(ctx, pdb)); err != nil {
@@ -84,7 +84,7 @@ func (s *scenario) runProtectedPod(ctx context.Context) error {
 		return err
 	}
 	s.printf("Pod %s runs on the Node, and its PodDisruptionBudget allows no eviction", work.Name)
-	return nil
+	return s.showKubectl(ctx, s.management, "5spot", "stop", "scheduledmachine/"+name, "--for", "1h", "--dry-run")
 }
 
 // closeWindow ends the window, and checks that the blocked drain keeps the Pod and the Machine.
