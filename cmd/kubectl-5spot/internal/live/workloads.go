@@ -80,6 +80,7 @@ func (r Reader) PrefetchHosts(ctx context.Context, keys []client.ObjectKey) {
 
 	var reads sync.WaitGroup
 	if len(running) > 0 {
+		r.Prefetch(ctx, running[0].Namespace, kinds.MachineDrainRule) // The forecast of their closing needs the rules.
 		reads.Go(func() { _, _ = object.Find[clusterv1.Machine](ctx, r.management, running[0]) })
 	}
 	parallel.Each(maps.All(clusters), maxConcurrentClusters, func(cluster client.ObjectKey, _ sets.Empty) {
