@@ -52,7 +52,7 @@ limitations under the License.
 //   - providers.Watcher tracks the API version in which each bootstrap and infrastructure kind is watched.
 //   - drain.Drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
 //     It also keeps the answers to the evictions of each drain, so that an attempt can continue where the last one ended,
-//     and a short watch on the Pods of each Cluster whose evicted Pods are stopping.
+//     a short watch on the Pods of each Cluster whose evicted Pods are stopping, and the versions of current lists of Pods.
 //   - Losses keeps a Machine whose host was deleted with Pods or volumes until the next reconcile, and the failed window
 //     until it ends or seven days have passed. Each status write includes that failure, because a pause or an outage can
 //     prevent the first one.
