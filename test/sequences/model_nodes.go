@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/drains"
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/drains"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	machinedrain "github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
