@@ -19,7 +19,6 @@ package nodes
 import (
 	"context"
 	"errors"
-	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -40,7 +39,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
 // Read the declared taints of ScheduledMachines, and report the state of their Nodes in the status.
@@ -122,10 +120,6 @@ func (r *Reconciler) reconcileRunning(ctx context.Context, req ctrl.Request, obj
 	return result, errors.Join(err, leftBehindErr, statusErr)
 }
 
-func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {
-	return status.Write(ctx, r.statusWriter(), ownedStatus, before, after)
-}
-
 // ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
 // controller writes the others.
 var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
@@ -180,18 +174,6 @@ func (r *Reconciler) newInput(ctx context.Context, objects inputs.Objects, scope
 	return in
 }
 
-func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
-	switch {
-	case objects.Cluster == nil:
-		return report.NoNode(in, fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName)), nil
-	case objects.Machine == nil:
-		problem, result := r.Nodes.Closer().DeleteLastNode(ctx, objects.ScheduledMachine, in.Cluster)
-		return report.OfCleanup(in, problem, result), result.Err
-	default:
-		return r.writeNode(ctx, req, objects, in)
-	}
-}
-
 // writeNode applies no declared taint if the cached objects turn out to be stale.
 func (r *Reconciler) writeNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
 	return r.Nodes.reconcile(ctx, req, in, func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, in.Scope) })
@@ -216,26 +198,4 @@ func (r *Reconciler) isCacheOutdated(ctx context.Context, objects inputs.Objects
 	live.ScheduledMachine = &v1alpha1.ScheduledMachine{}
 	live.Machine, err = r.readLive(ctx, objects.ScheduledMachine, live.ScheduledMachine, objects.Machine)
 	return live.Machine == nil || isPaused(live) || r.scopeOf(live) != scope, err
-}
-
-// mirrorConditions copies the taint conditions to the Machine if the Cluster has the variable nodeTaints, so that they can
-// be a readiness gate of all its Machines.
-func (r *Reconciler) mirrorConditions(ctx context.Context, objects inputs.Objects) error {
-	machine := objects.Machine
-	if machine == nil || r.IgnoreVariable || !objects.Cluster.Spec.Topology.IsDefined() || isFrozen(objects.Cluster, machine) {
-		return nil
-	}
-
-	before := machine.DeepCopy()
-	_, hasVariable, _ := variables.NodeTaintsOf(objects.Cluster, variables.Pool{})
-	for _, t := range report.Conditions {
-		c := conditions.Get(objects.ScheduledMachine, t)
-		switch {
-		case hasVariable && c != nil:
-			conditions.Set(machine, *c)
-		case !hasVariable || t == v1alpha1.NodeHeldCondition:
-			conditions.Delete(machine, t)
-		}
-	}
-	return status.Write(ctx, r.statusWriter(), status.OwnedFields[*clusterv1.Machine]{Conditions: report.Conditions}, before, machine)
 }

@@ -19,6 +19,7 @@ package nodes
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,6 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
@@ -122,4 +124,16 @@ func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {
 		return
 	}
 	status.Set(sm, left)
+}
+
+func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
+	switch {
+	case objects.Cluster == nil:
+		return report.NoNode(in, fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName)), nil
+	case objects.Machine == nil:
+		problem, result := r.Nodes.Closer().DeleteLastNode(ctx, objects.ScheduledMachine, in.Cluster)
+		return report.OfCleanup(in, problem, result), result.Err
+	default:
+		return r.writeNode(ctx, req, objects, in)
+	}
 }

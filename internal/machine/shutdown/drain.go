@@ -133,15 +133,6 @@ type Timeouts struct {
 	Pods, Volumes time.Duration
 }
 
-// DescribeTimeout tells a user what follows a nodeDrainTimeout, and when the host is deleted.
-func DescribeTimeout(timeout string) string {
-	when := "within a minute"
-	if SkipsWait(durationOr(timeout, 0)) {
-		when = "at once"
-	}
-	return "The remaining Pods are then stopped, and the host is deleted " + when + ", unless a volume is still attached."
-}
-
 // Deadline returns the end of the wait that a drain has reached, or zero if it has no limit.
 func (t Timeouts) Deadline(progress Drain) time.Time {
 	switch {

@@ -43,7 +43,7 @@ const (
 	RecordShutdown
 	// StartDrain stores the start of the manager's own drain on the Machine.
 	StartDrain
-	// Drain cordons the Node, evicts its Pods and checks its volumes, once.
+	// Drain evicts the Pods of the cordoned Node and checks its volumes, once.
 	Drain
 	// StoreDrain stores the progress of that drain on the Machine.
 	StoreDrain
