@@ -571,7 +571,7 @@ func TestDrainLogsOnlyAChangeByDefault(t *testing.T) {
 		w.run(5 * time.Minute)
 		w.budgetBlocks = false
 		w.run(podGracePeriod)
-		g.Expect(lines).To(ConsistOf(ContainSubstring("Pod jobs/build: deletionTimestamp set")))
+		g.Expect(lines).To(ConsistOf(ContainSubstring("Pod jobs/build: deletionTimestamp set"), MatchRegexp("Evicted Pods that lose work.*jobs/build")))
 	})
 }
 

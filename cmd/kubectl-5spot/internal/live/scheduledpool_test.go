@@ -70,7 +70,7 @@ func TestExplainPoolNamesThePodThatBlocksADrain(t *testing.T) {
 		},
 	}, {
 		Says:    "MachineDeployment office of Cluster dev has 0 of 0 Nodes Ready, according to Cluster API.",
-		Because: []string{"Machine office: Pod default/db: cannot evict pod.", "It wakes with 3 Machines."},
+		Because: []string{"Cluster API is draining a deleted Machine, and the next window cannot cancel that: Machine office: Pod default/db: cannot evict pod.", "It wakes with 3 Machines."},
 	}}))
 
 	since := time.Date(2026, time.December, 22, 7, 0, 0, 0, time.UTC)
