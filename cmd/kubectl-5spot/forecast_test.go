@@ -170,7 +170,7 @@ func TestForecastOfAClusterHasOneSectionAndSendsEachListOnce(t *testing.T) {
   Loses work: Job shop/sum \(Pods sum-on-desk, sum-on-pc\): .*
     To keep their Node until they end or the drain times out:
       kubectl label pods -n shop sum-on-desk sum-on-pc cluster.x-k8s.io/drain=wait-completed --overwrite
-  The closing evicts 1 Pod without a loss. Run the commands in the workload cluster.
+  Also evicted, without a loss: 1 Pod. Run the commands in the workload cluster.
 $`))
 	g.Expect(len(workload.Requests())).To(BeNumerically("<=", 14), "%q", workload.Requests())
 }

@@ -38,7 +38,7 @@ func (f *Forecaster) judgeNode(ctx context.Context, plan Plan, machine *clusterv
 	}
 
 	for _, pod := range pods.awaited {
-		verdicts = append(verdicts, verdict{Blocks, pod, "the drain waits for their end instead of evicting them", stopWaiting})
+		verdicts = append(verdicts, verdict{Blocks, pod, "the drain waits until the work ends or the drain times out", stopWaiting})
 	}
 
 	for _, pod := range pods.evicted {
@@ -74,11 +74,11 @@ func judgeLoss(pod *corev1.Pod) verdict {
 	case loss == eviction.OptedOut:
 		return verdict{LosesWork, pod, "a closing ignores the request not to be evicted", waitForEnd}
 	case kind == "":
-		return verdict{LosesWork, pod, "no controller replaces them", waitForEnd}
+		return verdict{LosesWork, pod, "nothing replaces a Pod without a controller", waitForEnd}
 	case kind == "Job":
 		return verdict{LosesWork, pod, "the Job starts over, or fails if it has no retry left", waitForEnd}
 	default:
-		return verdict{LosesWork, pod, "their controller is not known to replace them without a loss", waitForEnd}
+		return verdict{LosesWork, pod, "this kind of controller is not known to replace a Pod without a loss", waitForEnd}
 	}
 }
 

@@ -145,7 +145,7 @@ func workloadOf(pod *corev1.Pod) workload {
 
 func (w workload) String() string {
 	if w.kind == "" {
-		return "Namespace " + w.namespace
+		return "no controller, in namespace " + w.namespace
 	}
 	return w.kind + " " + w.namespace + "/" + w.name
 }

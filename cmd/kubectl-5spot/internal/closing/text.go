@@ -112,7 +112,9 @@ func (r Report) describeRest() string {
 		return "No Pod was checked."
 	case len(r.Findings) == 0:
 		return "That evicts " + pods + ", and nothing blocks or loses work."
+	case r.HarmlessPods == 0:
+		return "Run the commands in the workload cluster."
 	default:
-		return "The closing evicts " + pods + " without a loss. Run the commands in the workload cluster."
+		return "Also evicted, without a loss: " + pods + ". Run the commands in the workload cluster."
 	}
 }

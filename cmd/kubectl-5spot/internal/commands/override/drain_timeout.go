@@ -95,6 +95,7 @@ func (o *overrideOptions) decideDrainWithoutEnd(target overrideTarget, now time.
 
 	change := o.replaceOverride(target, now, end, longOverride)
 	change.override.Spec.EndsWithDrain = true
+	change.summary = "limited the drain. The schedule is " + change.summary
 	change.details = []string{"This does not cancel the next window.", "New Bookings have no effect until the drain has ended. The override expires " + plan.When(end) + " at the latest."}
 	return change, nil
 }

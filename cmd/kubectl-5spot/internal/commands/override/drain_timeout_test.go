@@ -71,7 +71,7 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		now    time.Time
 		want   string // A regular expression for the start of the result.
 	}{
-		{"a closed window", office(), evening, `Stopped until Dec 21 22:01\noff until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
+		{"a closed window", office(), evening, `Stopped until Dec 21 22:01\nlimited the drain. The schedule is off until Tue 2026-12-22 09:00 UTC.*does not cancel the next window`},
 		{"a blocked drain", office(blocked), evening, `Stopped until Dec 21 22:01\n.*The Node is being drained`},
 		{"a later Booking", booked(monday(21, 0), monday(24, 0)), evening, `Stopped until Dec 21 21:00\n`},
 		{"a running Booking", booked(noon, monday(23, 30)), evening, noDrain},
@@ -82,14 +82,14 @@ func TestStopWithADrainTimeoutEndsAfterOneClosing(t *testing.T) {
 		{"a window that never closes", office(always), noon, noDrain},
 		{"a replacement", office(deleting), noon, `Stopped until Dec 21 14:01\n.*until the drain has ended`},
 		{"a replacement in a window that never closes", office(always, deleting), noon, `Stopped until Dec 21 14:01\n`},
-		{"killSwitch", office(withKillSwitch, deleting), noon, `Stopped until Dec 21 13:01\noff while spec.killSwitch is true`},
+		{"killSwitch", office(withKillSwitch, deleting), noon, `Stopped until Dec 21 13:01\nlimited the drain. The schedule is off while spec.killSwitch is true`},
 		{"a long wait for volumes", office(withKillSwitch, slowVolumes), noon, `Stopped until Dec 21 16:01\n`},
-		{"a terminating object", office(terminating, deleting), noon, `Stopped until Dec 21 13:01\noff while the ScheduledMachine is being deleted`},
+		{"a terminating object", office(terminating, deleting), noon, `Stopped until Dec 21 13:01\nlimited the drain. The schedule is off while the ScheduledMachine is being deleted`},
 		{"a deletion under a disabled schedule", office(disabled, deleting), noon, `Stopped until Dec 21 14:01\n`},
 		{"a disabled schedule that keeps its Machine", office(disabled), noon, `error: the override would have no effect`},
 		{"an earlier stop", office(withOverride(stopped, inTwoWeeks)), noon, `Stopped until Jan 4 00:00\n`},
 		{"an earlier stop that ends too soon", office(withOverride(stopped, noon.Add(time.Second))), noon, `Stopped until Dec 21 12:00\n.*Warning: the override expires`},
-		{"a stop of the SharedSchedule", office(withSharedSchedule, withOverride(stopped, inTwoWeeks), inherited), noon, `Stopped until Dec 21 14:01\noff until Mon 2027-01-04`},
+		{"a stop of the SharedSchedule", office(withSharedSchedule, withOverride(stopped, inTwoWeeks), inherited), noon, `Stopped until Dec 21 14:01\nlimited the drain. The schedule is off until Mon 2027-01-04`},
 		{"a reclaim", office(withOverride(v1alpha1.OverrideReclaimed, time.Time{})), noon, `error: .* set spec.nodeDrainTimeout instead`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
