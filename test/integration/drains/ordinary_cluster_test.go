@@ -319,6 +319,7 @@ var _ = It("An ordinary Cluster gets all its Nodes in each window, and loses no 
 		for _, sm := range hosts {
 			Eventually(expectations.Condition(ctx, env.Client, sm, v1alpha1.MachineReadyCondition)).Should(HaveSuffix(v1alpha1.WaitingForShutdownGraceReason))
 		}
+		Eventually(s.nodes(true)).Should(HaveLen(2)) // The next jump would end the pool's wait for the counts of its Pods.
 		now.Jump(now.Now().Add(shutdown.DefaultTimeout))
 
 		host(spare).expectDeleted()
