@@ -133,7 +133,7 @@ func (t trial) closeHosts(ctx context.Context, n int, b budget) (closing, error)
 		return result, nil
 	}
 	usage, err := process.UsageOf(t.managerPid)
-	result.peakMemory = int64(usage.Peak)
+	result.peakMemory = usage.Peak
 	return result, err
 }
 

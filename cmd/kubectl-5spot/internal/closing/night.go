@@ -79,7 +79,10 @@ func (f *Forecaster) nightAt(ctx context.Context, t time.Time) (*night, error) {
 func (n *night) strands(pod *corev1.Pod) bool {
 	isReplaced := metav1.GetControllerOfNoCopy(pod) != nil && workloadOf(pod).kind != "DaemonSet"
 	hasRoom := func(node *corev1.Node) bool { return eviction.Accepts(node, pod) }
-	return n.gone.Has(pod.Spec.NodeName) && !(isReplaced && slices.ContainsFunc(n.staying, hasRoom))
+	if !n.gone.Has(pod.Spec.NodeName) {
+		return false
+	}
+	return !isReplaced || !slices.ContainsFunc(n.staying, hasRoom)
 }
 
 // running returns the Pods of a namespace that match a selector, have a Node, and have not ended.

@@ -64,10 +64,10 @@ func OfHost(objects inputs.Objects, now time.Time) (Plan, bool) {
 
 	hours, _ := objects.Plan() // An invalid schedule has no closing.
 	var drain time.Time
-	switch wants := hours.At(now).Wants; {
-	case wants == schedule.Gone:
+	switch hours.At(now).Wants {
+	case schedule.Gone:
 		drain = cmp.Or(shutdown.DrainOf(machine).Started, now)
-	case wants == schedule.Off:
+	case schedule.Off:
 		drain = cmp.Or(shutdown.DrainOf(machine).Started, shutdown.ForMachine(sm.Spec).NextDrain(hours, objects.ShutdownSince(), now))
 	default:
 		drain = shutdown.ForMachine(sm.Spec).NextDrain(hours, time.Time{}, now)
