@@ -90,7 +90,6 @@ type Reconciler struct {
 
 	confirmations *memo.Requests
 	plans         *memo.Reads[client.ObjectKey, plan]
-	seenMachines  *memo.Expiring[client.ObjectKey, struct{}]
 	lookups       *risks.Lookups
 	explainer     *stuck.Explainer
 	lastProbe     *lastProbe
@@ -101,7 +100,6 @@ type Reconciler struct {
 func (r *Reconciler) Init() *Reconciler {
 	r.confirmations = &memo.Requests{}
 	r.plans = &memo.Reads[client.ObjectKey, plan]{}
-	r.seenMachines = &memo.Expiring[client.ObjectKey, struct{}]{}
 	r.lookups = &risks.Lookups{ClusterAPI: r.clusterAPI()}
 	r.explainer = stuck.NewExplainer(r.Client, r.APIReader)
 	r.lastProbe = &lastProbe{}
@@ -218,7 +216,6 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.
 	o.CachedNode = func(name string) (*corev1.Node, bool) { return r.Nodes.Cached(p.ClusterKey(), name) }
 	if o.Scheduled.GracePeriod != nil {
-		o.InheritedAnswers = r.findInheritedAnswers(machines)
 		if o.DrainOwners, err = schedules.DrainOwners(ctx, r.reader(), p); err != nil {
 			return nil, err
 		}

@@ -131,17 +131,6 @@ func TestReconcileDrainsFirstAlthoughClusterAPIWouldDrain(t *testing.T) {
 	p.g.Expect(p.settle()).To(Equal("1 a:Removing b:Removing"))
 }
 
-func TestReconcileAsksAgainForADrainThatEndedBeforeARestart(t *testing.T) {
-	p := newClosedPool(t, NewFixture(3).MD, unchanged)
-	p.settle()
-	p.g.Expect(FinishDrains(t.Context(), p.Client)).To(Succeed())
-
-	p.Init()
-	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
-	p.g.Expect(FinishDrains(t.Context(), p.Client)).To(Succeed())
-	p.g.Expect(p.settle()).To(Equal("1 a:Removing b:Removing"))
-}
-
 func TestEventNamesTheEditThatStartsADrain(t *testing.T) {
 	p := newClosedPool(t, NewFixture(3).MD, unchanged)
 	p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(-time.Hour))

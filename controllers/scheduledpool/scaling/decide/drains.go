@@ -28,8 +28,7 @@ func (o *Observed) reviewDrain(m *Member) {
 	m.needsRequest = request.Started.IsZero() && !o.DrainOwners.IsPaused(m.Machine)
 
 	node, _ := o.CachedNode(m.Attempt.CordonedNode) // An unknown Node has no cordon.
-	stillCounts := m.Attempt.Ends(request, node) && !o.InheritedAnswers.Has(m.Machine.Name)
-	if m.needsRequest || m.Attempt.IsOver && !stillCounts {
+	if m.needsRequest || m.Attempt.IsOver && !m.Attempt.Ends(request, node) {
 		m.Attempt = scaledown.Attempt{}
 	}
 }

@@ -20,7 +20,6 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
@@ -41,8 +40,6 @@ type Observed struct {
 	CachedNode func(name string) (node *corev1.Node, known bool)
 	// DrainOwners is only needed during a scale-down.
 	DrainOwners scaledown.Owners
-	// InheritedAnswers names the Machines whose drain ended before the manager restarted. Their Nodes are checked again.
-	InheritedAnswers sets.Set[string]
 
 	// The remaining fields are derived from the ones above. scheduled is the decision without regard to other
 	// owners of the size and to idle Machines, and target is its Target.
