@@ -35,7 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -65,13 +65,13 @@ type Reconciler struct {
 	// Confirm asks the controller that scales pools whether the drain of a Machine is still due.
 	Confirm func(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (bool, error)
 	// Drainer is set by SetupWithManager.
-	Drainer drain.Drainer
+	Drainer closing.Drainer
 }
 
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Drainer.Nodes = r.Nodes
-	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
+	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
 	ofCluster := index.MachinesOfCluster(r.Client, hasPendingStep)
 	r.Nodes.Requests = index.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
 	r.Nodes.NodeChanged = predicate.Or(workload.TaintsChanged(), shutdown.CordonChanged)

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -44,7 +44,7 @@ const maxAttemptBytes = 2048
 func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, desired *metav1.ObjectMeta) (ctrl.Result, error) {
 	p, request, err := r.readRequest(ctx, machine)
 	if request.Started.IsZero() || err != nil { // After a pause, the scaler writes a new request.
-		return ctrl.Result{RequeueAfter: drain.PollInterval}, err
+		return ctrl.Result{RequeueAfter: closing.PollInterval}, err
 	}
 
 	state := scaledown.ShutdownOf(machine)
@@ -56,10 +56,10 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 		return ctrl.Result{}, nil
 	}
 
-	report := drain.Report{IsOver: true, Progress: request}
+	report := closing.DrainReport{IsOver: true, Progress: request}
 	if r.Nodes.MayHaveNode(machine) {
-		report = r.Drainer.Drain(ctx, drain.Request{
-			Cluster: cluster, Machine: machine, Skips: drain.SkipsOf(machine),
+		report = r.Drainer.Drain(ctx, closing.DrainRequest{
+			Cluster: cluster, Machine: machine, Skips: closing.SkipsOf(machine),
 			Timeouts: ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine),
 			Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
 			Confirm:  func(withoutCache bool) (bool, error) { return r.Confirm(ctx, machine, withoutCache) },
@@ -77,7 +77,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	}
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)
-	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, drain.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
+	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, closing.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
 }
 
 // readRequest returns the pool of a Machine, and the drain that the scaler has requested, or the zero value.
@@ -92,7 +92,7 @@ func (r *Reconciler) readRequest(ctx context.Context, machine *clusterv1.Machine
 }
 
 // attemptOf returns the part of a report that is stored on the Machine.
-func attemptOf(report drain.Report) scaledown.Attempt {
+func attemptOf(report closing.DrainReport) scaledown.Attempt {
 	lost := report.Loss.Failure
 	switch {
 	case !report.IsOver:
@@ -111,7 +111,7 @@ func attemptOf(report drain.Report) scaledown.Attempt {
 // waiting for those with the behavior WaitCompleted.
 func (r *Reconciler) endFinishedDrain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (ctrl.Result, error) {
 	if !r.Drainer.FindRunning(ctx, cluster, machine).AllHaveFinished {
-		return ctrl.Result{RequeueAfter: drain.PollInterval}, nil
+		return ctrl.Result{RequeueAfter: closing.PollInterval}, nil
 	}
 
 	_, err := status.Metadata(ctx, client.WithFieldOwner(r.Client, shutdown.AfterOwnDrain), machine, func(m *clusterv1.Machine) {

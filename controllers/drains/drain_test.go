@@ -41,7 +41,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -61,7 +61,7 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 	r := &Reconciler{Client: c, APIReader: c, Recorder: &record.FakeRecorder{}, Nodes: &workload.Nodes{}}
 	r.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return true, nil }
 	r.Drainer.Nodes = r.Nodes
-	r.Drainer.ClusterAPI = drain.ClusterAPI{Client: c, APIReader: c}
+	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: c, APIReader: c}
 	return r
 }
 
@@ -95,7 +95,7 @@ func TestAttemptOfKeepsTheWholeLoss(t *testing.T) {
 
 	remains := shutdown.Remains{Pods: true, Volumes: true, WaitsEndedAt: time.Now()}
 	loss := shutdown.LossOf(shutdown.Timeouts{Pods: time.Minute, Volumes: time.Minute}, &clusterv1.Machine{}, remains, pods)
-	NewWithT(t).Expect(attemptOf(drain.Report{IsOver: true, Loss: loss})).To(And(
+	NewWithT(t).Expect(attemptOf(closing.DrainReport{IsOver: true, Loss: loss})).To(And(
 		HaveField("LossReason", v1alpha1.VolumeDetachTimedOutReason), HaveField("OtherLossReasons", ConsistOf(v1alpha1.DrainTimedOutReason)),
 		HaveField("EventMessage", ContainSubstring(strings.Join(pods, ", ")))))
 }

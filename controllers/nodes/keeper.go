@@ -31,7 +31,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/nodes/leftnodes"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
@@ -63,7 +63,7 @@ type Keeper struct {
 	earlyPods memo.Expiring[types.UID, earlyPodCheck]
 	evictor   eviction.Evictor
 	pods      nodepods.Lister
-	reads     drain.SharedReads
+	reads     closing.SharedReads
 	// lacksAether holds the Clusters in which a read has just found no Aether.
 	lacksAether memo.Expiring[client.ObjectKey, bool]
 }

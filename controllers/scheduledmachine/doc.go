@@ -50,7 +50,7 @@ limitations under the License.
 //   - providers.SharedReads shares the reads of templates and Secrets, and memo.Requests shares the reads before a
 //     deletion. Only a preflight check reuses a read that started before it asked.
 //   - providers.Watcher tracks the API version in which each bootstrap and infrastructure kind is watched.
-//   - drain.Drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
+//   - closing.Drainer shares its reads of MachineDrainRules, Namespaces, DaemonSets and VolumeAttachments for ten seconds.
 //     It also keeps the answers to the evictions of each drain, so that an attempt can continue where the last one ended,
 //     a short watch on the Pods of each Cluster whose evicted Pods are stopping, and the versions of current lists of Pods.
 //   - Losses keeps a Machine whose host was deleted with Pods or volumes until the next reconcile, and the failed window

@@ -32,7 +32,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -100,7 +100,7 @@ var _ = Describe("A host stays", func() {
 
 		closeWindow(sm)
 		Eventually(expectations.Get(ctx, workload.Client, writer)).Should(HaveField("Status.Phase", corev1.PodSucceeded))
-		Consistently(machineOf(sm), drain.PollInterval+time.Second).Should(HaveField("DeletionTimestamp", BeNil()))
+		Consistently(machineOf(sm), closing.PollInterval+time.Second).Should(HaveField("DeletionTimestamp", BeNil()))
 
 		finishUnmount()
 		expectations.WaitForPhase(ctx, env.Client, sm, v1alpha1.PhaseInactive)

@@ -32,7 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/drains"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
-	machinedrain "github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -47,7 +47,7 @@ func (m *model) newDrainer(c client.Client, scaler *scaling.Reconciler) reconcil
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
 	r := &drains.Reconciler{Client: c, APIReader: c, Recorder: m.events, Nodes: connected, Confirm: scaler.ConfirmDrain}
 	r.Drainer.Nodes = connected
-	r.Drainer.ClusterAPI = machinedrain.ClusterAPI{Client: c, APIReader: c}
+	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: c, APIReader: c}
 	return r
 }
 

@@ -42,7 +42,7 @@ var copies = []struct {
 		"nodeDrainTimeoutExceeded":        "b27a9b6cd352",
 		"nodeVolumeDetachTimeoutExceeded": "58ba4dbab986",
 	}},
-	{"internal/machine/drain", "machine/machine_controller.go", map[string]string{
+	{"internal/machine/closing", "machine/machine_controller.go", map[string]string{
 		"drainNode":                "40970ae78f45",
 		"shouldWaitForNodeVolumes": "d1d96fea8e82",
 	}},

@@ -53,12 +53,12 @@ func LosesNothing(pod *corev1.Pod, node *corev1.Node, now time.Time) bool {
 	}
 }
 
-// Loss is the reason why an eviction can lose something, even if another Node has room for the Pod.
-type Loss int
+// LossCause is the reason why an eviction can lose something, even if another Node has room for the Pod.
+type LossCause int
 
 const (
 	// NoLoss applies to all other Pods.
-	NoLoss Loss = iota
+	NoLoss LossCause = iota
 	// NotReplaced means that the Pod has no controller, or one that may have work to repeat.
 	NotReplaced
 	// OptedOut means that the Pod asks not to be evicted.
@@ -68,7 +68,7 @@ const (
 )
 
 // LossOf returns why an eviction can lose work, data or the Pod itself.
-func LossOf(pod *corev1.Pod) Loss {
+func LossOf(pod *corev1.Pod) LossCause {
 	switch {
 	case !isReplaced(pod):
 		return NotReplaced

@@ -39,7 +39,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/fault"
@@ -380,7 +380,7 @@ var _ = It("The drains of a host and of a pool treat each input as Cluster API's
 		return failures
 	}
 	Eventually(unexpected).WithPolling(2 * time.Second).Should(BeEmpty())
-	Consistently(unexpected, drain.PollInterval+time.Second, 2*time.Second).Should(BeEmpty())
+	Consistently(unexpected, closing.PollInterval+time.Second, 2*time.Second).Should(BeEmpty())
 
 	By("ending their waits")
 	for _, c := range contenders {

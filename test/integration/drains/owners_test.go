@@ -36,7 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -273,7 +273,7 @@ var _ = DescribeTableSubtree("The drain of", func(start starter) {
 		})
 		Eventually(expectations.Condition(ctx, env.Client, o.owner, v1alpha1.PausedCondition)).Should(HavePrefix("True/"))
 		deleteBudgetOf(database)
-		Consistently(expectations.Gone(ctx, workload.Client, database), drain.PollInterval+time.Second).Should(BeFalse())
+		Consistently(expectations.Gone(ctx, workload.Client, database), closing.PollInterval+time.Second).Should(BeFalse())
 
 		expectations.Edit(ctx, env.Client, o.owner, func(owner expectations.Conditioned) { owner.SetAnnotations(nil) })
 		o.expectDeleted()

@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -82,7 +82,7 @@ func changeVersionAfterTimeouts(prefix, from, to string) {
 			g.Expect(expectations.Get(ctx, workload.Client, h.job)(g).DeletionTimestamp).To(BeNil(), h.name)
 			g.Expect(expectations.Get(ctx, env.Client, machineNamed(h.name))(g).DeletionTimestamp).To(BeNil(), h.name)
 		}
-	}, drain.PollInterval+time.Second, time.Second).Should(Succeed())
+	}, closing.PollInterval+time.Second, time.Second).Should(Succeed())
 
 	By("finishing the jobs")
 	for _, h := range hosts {

@@ -20,7 +20,7 @@ import (
 	_ "embed"
 	"io"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/overview/webpage"
 )
@@ -42,7 +42,7 @@ func (p *Preview) HTML(w io.Writer) error {
 }
 
 func (p *Preview) closings() []section {
-	return lists.Map(p.NextClosing, func(report closing.Report) section {
+	return lists.Map(p.NextClosing, func(report nextclosing.Report) section {
 		heading, lines := report.Text()
 		return section{"Next closing", append([]string{heading}, lines...)}
 	})

@@ -32,7 +32,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
@@ -87,7 +87,7 @@ type Preview struct {
 	// Untolerated names the workloads that do not tolerate the declared taints of the Node, or of each pool.
 	Untolerated []tolerations.Report `json:"untolerated,omitempty"`
 	// NextClosing has a report for each Cluster in which the object has a running Node that closes.
-	NextClosing []closing.Report `json:"nextClosing,omitempty"`
+	NextClosing []nextclosing.Report `json:"nextClosing,omitempty"`
 	// Unseen names the objects that could not be read from the cluster, and gives the error.
 	Unseen string `json:"notLookedAt,omitempty"`
 	// StartsEarly is how long before each window the Machine is created, such as 10m. It is empty if there is no

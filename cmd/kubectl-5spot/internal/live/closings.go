@@ -36,10 +36,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -61,16 +61,16 @@ var forecastKinds = []schema.GroupVersionKind{
 // Forecast holds the next closings of the objects of a command.
 type Forecast struct {
 	// ByCluster has one report for each Cluster in which a running Node closes.
-	ByCluster []closing.Report
+	ByCluster []nextclosing.Report
 	// ByGroup has the reports for each group of objects.
-	ByGroup [][]closing.Report
+	ByGroup [][]nextclosing.Report
 }
 
 // clusterForecast holds the closings of one Cluster, for each group.
 type clusterForecast struct {
-	plans   [][]closing.Plan
-	total   closing.Report
-	byGroup []*closing.Report
+	plans   [][]nextclosing.Plan
+	total   nextclosing.Report
+	byGroup []*nextclosing.Report
 }
 
 // Foresee returns the next closings of groups of ScheduledMachines, ScheduledPools, SharedSchedules and pools. It omits the
@@ -81,14 +81,14 @@ func (r Reader) Foresee(ctx context.Context, groups [][]client.Object, now time.
 	for i, group := range groups {
 		for _, plan := range r.plansOf(ctx, evaluator, group...) {
 			key := client.ObjectKeyFromObject(plan.Cluster)
-			clusters[key] = cmp.Or(clusters[key], &clusterForecast{plans: make([][]closing.Plan, len(groups)), byGroup: make([]*closing.Report, len(groups))})
+			clusters[key] = cmp.Or(clusters[key], &clusterForecast{plans: make([][]nextclosing.Plan, len(groups)), byGroup: make([]*nextclosing.Report, len(groups))})
 			clusters[key].plans[i] = append(clusters[key].plans[i], plan)
 		}
 	}
 
 	parallel.Each(maps.All(clusters), maxConcurrentClusters, func(key client.ObjectKey, c *clusterForecast) {
 		selected := withoutRepeatedOwners(slices.Concat(c.plans...))
-		forecaster := closing.NewForecaster(r.sourceOf(ctx, key, selected, now))
+		forecaster := nextclosing.NewForecaster(r.sourceOf(ctx, key, selected, now))
 		c.total = forecaster.Report(ctx, selected)
 		for i, plans := range c.plans {
 			if len(plans) > 0 {
@@ -97,7 +97,7 @@ func (r Reader) Foresee(ctx context.Context, groups [][]client.Object, now time.
 		}
 	})
 
-	result := Forecast{ByGroup: make([][]closing.Report, len(groups))}
+	result := Forecast{ByGroup: make([][]nextclosing.Report, len(groups))}
 	for _, key := range slices.SortedFunc(maps.Keys(clusters), func(a, b client.ObjectKey) int { return cmp.Compare(a.String(), b.String()) }) {
 		result.ByCluster = append(result.ByCluster, clusters[key].total)
 		for i, report := range clusters[key].byGroup {
@@ -110,27 +110,27 @@ func (r Reader) Foresee(ctx context.Context, groups [][]client.Object, now time.
 }
 
 // withoutRepeatedOwners keeps the first plan of each owner. A pool can have several schedules.
-func withoutRepeatedOwners(plans []closing.Plan) []closing.Plan {
+func withoutRepeatedOwners(plans []nextclosing.Plan) []nextclosing.Plan {
 	seen := sets.New[string]()
-	return lists.Filter(plans, func(plan closing.Plan) bool {
+	return lists.Filter(plans, func(plan nextclosing.Plan) bool {
 		defer seen.Insert(plan.Owner)
 		return !seen.Has(plan.Owner)
 	})
 }
 
 // sourceOf starts the reads that each forecast needs.
-func (r Reader) sourceOf(ctx context.Context, cluster client.ObjectKey, selected []closing.Plan, now time.Time) closing.Source {
+func (r Reader) sourceOf(ctx context.Context, cluster client.ObjectKey, selected []nextclosing.Plan, now time.Time) nextclosing.Source {
 	r.Prefetch(ctx, cluster.Namespace, kinds.MachineDrainRule)
 	workload, err := r.workloadClient(ctx, cluster)
 	if err != nil {
-		return closing.Source{ConnectionErr: err}
+		return nextclosing.Source{ConnectionErr: err}
 	}
 
-	nodes := slices.Concat(lists.Map(selected, closing.Plan.NodeNames)...)
+	nodes := slices.Concat(lists.Map(selected, nextclosing.Plan.NodeNames)...)
 	workload.Prefetch(ctx, metav1.NamespaceAll, forecastKinds...)
 	go func() { _, _ = r.listPods(ctx, cluster, podsOn(nodes...)) }() // A later read returns the error.
 
-	return closing.Source{
+	return nextclosing.Source{
 		Management: r.management, Workload: workload,
 		PodsOn: func(node string) ([]corev1.Pod, error) {
 			selector := podsOn(nodes...)
@@ -144,13 +144,13 @@ func (r Reader) sourceOf(ctx context.Context, cluster client.ObjectKey, selected
 			pods, err := r.listPods(ctx, cluster, fields.Everything())
 			return pods.all, err
 		},
-		Plans: sync.OnceValue(func() []closing.Plan { // A selected object can differ from the stored one.
+		Plans: sync.OnceValue(func() []nextclosing.Plan { // A selected object can differ from the stored one.
 			return withoutRepeatedOwners(slices.Concat(selected, r.plansOfCluster(ctx, cluster, now)))
 		}),
 	}
 }
 
-func (r Reader) plansOfCluster(ctx context.Context, cluster client.ObjectKey, now time.Time) []closing.Plan {
+func (r Reader) plansOfCluster(ctx context.Context, cluster client.ObjectKey, now time.Time) []nextclosing.Plan {
 	r.Prefetch(ctx, cluster.Namespace, kinds.Machine, kinds.MachineDeployment, kinds.MachinePool, kinds.ScheduledPool)
 	objects := r.listReadable(ctx, cluster.Namespace, kinds.ScheduledMachine, kinds.MachineDeployment, kinds.MachinePool)
 	isOfCluster := func(o client.Object) bool {
@@ -171,7 +171,7 @@ func (r Reader) listReadable(ctx context.Context, namespace string, all ...schem
 	return objects
 }
 
-func (r Reader) plansOf(ctx context.Context, evaluator *schedules.Evaluator, objects ...client.Object) (plans []closing.Plan) {
+func (r Reader) plansOf(ctx context.Context, evaluator *schedules.Evaluator, objects ...client.Object) (plans []nextclosing.Plan) {
 	for _, o := range objects {
 		switch o := o.(type) {
 		case *v1alpha1.ScheduledMachine:
@@ -195,31 +195,31 @@ func (r Reader) plansOf(ctx context.Context, evaluator *schedules.Evaluator, obj
 }
 
 // planOfHost takes the spec from sm, which need not be the stored object.
-func (r Reader) planOfHost(ctx context.Context, sm *v1alpha1.ScheduledMachine, now time.Time) (closing.Plan, bool) {
+func (r Reader) planOfHost(ctx context.Context, sm *v1alpha1.ScheduledMachine, now time.Time) (nextclosing.Plan, bool) {
 	stored, _ := object.Find[v1alpha1.ScheduledMachine](ctx, r.management, client.ObjectKeyFromObject(sm))
 	if stored == nil || stored.Status.MachineRef == nil {
-		return closing.Plan{}, false
+		return nextclosing.Plan{}, false
 	}
 
 	stored.Spec = sm.Spec
 	objects, err := inputs.Read(ctx, r.management, stored)
 	if err != nil {
-		return closing.Plan{}, false
+		return nextclosing.Plan{}, false
 	}
 	objects.Machine, _ = object.Find[clusterv1.Machine](ctx, r.management, client.ObjectKeyFromObject(sm))
-	return closing.OfHost(objects, now)
+	return nextclosing.OfHost(objects, now)
 }
 
-func (r Reader) planOfPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Pool) (closing.Plan, bool) {
+func (r Reader) planOfPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Pool) (nextclosing.Plan, bool) {
 	if p.Replicas() == 0 {
-		return closing.Plan{}, false
+		return nextclosing.Plan{}, false
 	}
 
 	d, err := evaluator.Decide(ctx, p)
 	cluster, clusterErr := inputs.ReadCluster(ctx, r.management, p.GetNamespace(), p.ClusterName())
 	machines, machinesErr := p.Machines(ctx, evaluator.Reader)
 	if cmp.Or(err, clusterErr, machinesErr) != nil || forecast.LastingObstacle(p, cluster, d) != nil {
-		return closing.Plan{}, false
+		return nextclosing.Plan{}, false
 	}
-	return closing.OfPool(p, cluster, machines, d)
+	return nextclosing.OfPool(p, cluster, machines, d)
 }

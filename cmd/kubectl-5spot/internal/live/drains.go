@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -124,7 +124,7 @@ func (r Reader) podsToDrain(ctx context.Context, machine *clusterv1.Machine) (na
 		nodes = capi.LikelyNodeNames(machine)
 	}
 
-	var reads drain.SharedReads
+	var reads closing.SharedReads
 	for _, node := range nodes {
 		pods, err := reads.ListWork(ctx, r.management, workload, cluster, machine, node, time.Now())
 		if err != nil {

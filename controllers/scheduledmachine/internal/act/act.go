@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/observe"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
@@ -118,7 +118,7 @@ func (a *Actor) attempt(ctx context.Context, s state.Snapshot, next decide.Step,
 	}
 	if needsConfirmation(s, next.Action) && s.Freshness != state.Live {
 		// The write of the skips fails if the Machine has changed, so it confirms the Machine.
-		if next.Action == decide.DeleteMachine && changesSkips(s, ptr.Deref(done.Drain, drain.Report{})) {
+		if next.Action == decide.DeleteMachine && changesSkips(s, ptr.Deref(done.Drain, closing.DrainReport{})) {
 			after, err = a.Observer.ConfirmSchedule(ctx, s)
 		} else {
 			after, err = a.Observer.Confirm(ctx, s)
@@ -167,7 +167,7 @@ func (a *Actor) perform(ctx context.Context, s state.Snapshot, next decide.Step,
 		done.Drain = a.drain(ctx, s)
 		return s, nil
 	case decide.DeleteMachine:
-		return a.deleteMachine(ctx, s, next.DeletionCause, ptr.Deref(done.Drain, drain.Report{}))
+		return a.deleteMachine(ctx, s, next.DeletionCause, ptr.Deref(done.Drain, closing.DrainReport{}))
 	case decide.DeleteChildren:
 		return a.deleteChildren(ctx, s)
 	default:

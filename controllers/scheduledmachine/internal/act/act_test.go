@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -124,19 +124,19 @@ func TestAttemptDeletesADrainedMachineOnlyIfItIsUnchanged(t *testing.T) {
 			o.ScheduledMachine.Spec.KillSwitch = true
 			o.Cluster.Namespace = o.ScheduledMachine.Namespace
 			a := actorWith(o.ScheduledMachine, o.Cluster, o.Machine)
-			a.Observer.Drainer = &drain.Drainer{}
+			a.Observer.Drainer = &closing.Drainer{}
 			a.StoreFailure = func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s }
 			if hasChanged {
 				g.Expect(a.Client.Update(t.Context(), o.Machine.DeepCopy())).To(Succeed())
 			}
-			done := decide.Attempts{Drain: &drain.Report{IsOver: true}}
+			done := decide.Attempts{Drain: &closing.DrainReport{IsOver: true}}
 
 			confirmed, _, err := a.attempt(t.Context(), o, decide.Step{Action: decide.DeleteMachine}, &done)
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(confirmed.Freshness).To(Equal(state.Live))
 			g.Expect(confirmed.Node.NeedsDrain).To(BeTrue())
 
-			g.Expect(a.deleteMachine(t.Context(), confirmed, "", ptr.Deref(done.Drain, drain.Report{}))).Error().NotTo(HaveOccurred())
+			g.Expect(a.deleteMachine(t.Context(), confirmed, "", ptr.Deref(done.Drain, closing.DrainReport{}))).Error().NotTo(HaveOccurred())
 			stored, err := object.Find[clusterv1.Machine](t.Context(), a.Client, client.ObjectKeyFromObject(o.Machine))
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(stored != nil && stored.DeletionTimestamp.IsZero()).To(Equal(hasChanged))

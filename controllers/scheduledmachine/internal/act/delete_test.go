@@ -25,7 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -33,15 +33,15 @@ import (
 func TestDeleteMachineEmitsTheLossOfItsDrainAndKeepsClusterAPIFromRepeatingIt(t *testing.T) {
 	lost := shutdown.NewLoss(Noon, "Pod db/postgres", v1alpha1.VolumeDetachTimedOutReason, v1alpha1.DrainTimedOutReason)
 	for name, row := range map[string]struct {
-		attempt drain.Report
+		attempt closing.DrainReport
 		want    []string
 		skips   bool
 	}{
-		"a Pod and its volume remain": {drain.Report{IsOver: true, Loss: lost}, []string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`}, true},
-		"nothing remains":             {drain.Report{IsOver: true}, nil, true},
-		"Cluster API drains":          {drain.Report{IsOver: true, IsLeftToClusterAPI: true}, nil, false},
-		"the manager has failed":      {drain.Report{IsOver: true, IsLeftToClusterAPI: true, Handover: "no access"}, []string{`^Normal DrainLeftToClusterAPI no access`}, false},
-		"there was no attempt":        {drain.Report{}, nil, false},
+		"a Pod and its volume remain": {closing.DrainReport{IsOver: true, Loss: lost}, []string{`^Warning VolumeDetachTimedOut `, `^Warning DrainTimedOut .*Pod db/postgres`}, true},
+		"nothing remains":             {closing.DrainReport{IsOver: true}, nil, true},
+		"Cluster API drains":          {closing.DrainReport{IsOver: true, IsLeftToClusterAPI: true}, nil, false},
+		"the manager has failed":      {closing.DrainReport{IsOver: true, IsLeftToClusterAPI: true, Handover: "no access"}, []string{`^Normal DrainLeftToClusterAPI no access`}, false},
+		"there was no attempt":        {closing.DrainReport{}, nil, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)

@@ -24,7 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -34,13 +34,13 @@ func TestDrainFirst(t *testing.T) {
 	expired := DrainedByManager(shutdown.Drain{Started: Noon.Add(-time.Hour), Ended: Noon.Add(-30 * time.Minute)})
 	for name, row := range map[string]struct {
 		changes []Change
-		attempt *drain.Report
+		attempt *closing.DrainReport
 		want    Action
 	}{
 		"evicts once more after both timeouts":       {[]Change{expired}, nil, Drain},
-		"waits while the drain continues":            {[]Change{started}, &drain.Report{Progress: shutdown.Drain{Started: Noon}}, None},
-		"stores the start of the wait for volumes":   {[]Change{started}, &drain.Report{Progress: shutdown.Drain{Started: Noon, Ended: Noon}}, StoreDrain},
-		"deletes the Machine when the drain is over": {[]Change{started}, &drain.Report{IsOver: true}, DeleteMachine},
+		"waits while the drain continues":            {[]Change{started}, &closing.DrainReport{Progress: shutdown.Drain{Started: Noon}}, None},
+		"stores the start of the wait for volumes":   {[]Change{started}, &closing.DrainReport{Progress: shutdown.Drain{Started: Noon, Ended: Noon}}, StoreDrain},
+		"deletes the Machine when the drain is over": {[]Change{started}, &closing.DrainReport{IsOver: true}, DeleteMachine},
 		"starts again if the clock was set back":     {[]Change{DrainedByManager(shutdown.Drain{Started: Noon.Add(time.Hour)})}, nil, StartDrain},
 		"leaves the Node of a paused Machine alone":  {[]Change{started, Annotated("", clusterv1.PausedAnnotation)}, nil, None},
 	} {

@@ -22,7 +22,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/internal/throttle"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -62,7 +62,7 @@ type Attempts struct {
 	// Tried holds the actions that the reconcile has tried, and Failed those that it could not complete.
 	Tried, Failed [actionCount]bool
 	// Drain is the result of the attempt to drain the Node.
-	Drain *drain.Report
+	Drain *closing.DrainReport
 	// BusyHost explains why an attempt to create an object found that the fixed host is not free.
 	BusyHost string
 }

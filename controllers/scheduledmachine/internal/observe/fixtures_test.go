@@ -20,7 +20,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -28,5 +28,5 @@ import (
 // newObserver returns an Observer with no in-memory state.
 func newObserver(cached client.Client, live client.Reader) *Observer {
 	disconnected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{}, nil)
-	return &Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &drain.Drainer{Nodes: disconnected}}
+	return &Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &closing.Drainer{Nodes: disconnected}}
 }

@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/templates"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -53,7 +53,7 @@ type Observer struct {
 	// Losses has the lost shutdowns that the status may not show yet.
 	Losses Losses
 	// Drainer reads the Nodes and Pods of workload clusters.
-	Drainer *drain.Drainer
+	Drainer *closing.Drainer
 	// Explainer quotes the provider of a Machine that is stuck.
 	Explainer *stuck.Explainer
 	// WatchFilterValue is the value of the watch-filter label that a ScheduledMachine must have, or empty.

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -65,6 +65,6 @@ func TestPostponedDrainKeepsTheReportedObstacle(t *testing.T) {
 	o := NewSnapshot(schedule.Gone, Running, Joined, DrainedByManager(shutdown.Drain{Started: Noon}))
 	reported := newCondition(v1alpha1.MachineReadyCondition, metav1.ConditionFalse, v1alpha1.MachineDeletingReason, "Pod jobs/build remains")
 	o.ScheduledMachine.Status.Conditions = []metav1.Condition{reported}
-	last := decide.Next(o, decide.Attempts{Drain: &drain.Report{Postponed: true}})
+	last := decide.Next(o, decide.Attempts{Drain: &closing.DrainReport{Postponed: true}})
 	NewWithT(t).Expect(builderFor(o, last, nil).machineReadyCondition(nil)).To(Equal(reported))
 }

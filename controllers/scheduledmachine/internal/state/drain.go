@@ -27,7 +27,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/drain"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -46,11 +46,11 @@ func (s Snapshot) SearchesForNode() bool {
 
 // DrainSkips returns the steps of a drain that the Machine is excluded from by Cluster API's annotations. The annotations
 // of a reclaim can outlast it, so they count only for a terminating ScheduledMachine, whose reclaim has no override.
-func (s Snapshot) DrainSkips() drain.Skips {
+func (s Snapshot) DrainSkips() closing.Skips {
 	if IsDeleting(s.ScheduledMachine) {
-		return drain.SkipsOf(s.Machine)
+		return closing.SkipsOf(s.Machine)
 	}
-	return drain.SkipsOf(s.Machine, v1alpha1.EmergencyReclaimEvent)
+	return closing.SkipsOf(s.Machine, v1alpha1.EmergencyReclaimEvent)
 }
 
 // Timeouts returns the timeouts of the spec, or those that result from the nodeDrainTimeout of an override.

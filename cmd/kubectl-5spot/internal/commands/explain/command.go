@@ -34,10 +34,10 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
@@ -114,7 +114,7 @@ func NewCommand(f cli.Factory) *cobra.Command {
 			return cli.PrintResults(output, cmd.OutOrStdout(), all, s.Single(), err)
 		}
 		printExplanations(cmd.OutOrStdout(), all, s.AllNamespaces)
-		closing.Print(cmd.OutOrStdout(), closings)
+		nextclosing.Print(cmd.OutOrStdout(), closings)
 		return err
 	}
 	return cmd
@@ -132,7 +132,7 @@ type explanation struct {
 	Untolerated []tolerations.Report `json:"untolerated,omitempty"`
 
 	// NextClosing has a report for each Cluster in which the object has a running Node that closes.
-	NextClosing []closing.Report `json:"nextClosing,omitempty"`
+	NextClosing []nextclosing.Report `json:"nextClosing,omitempty"`
 	// judgedBy is the object whose verdict applies, and causes holds the messages that follow the verdict.
 	judgedBy selection.Ref
 	causes   []string

@@ -24,15 +24,15 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // addWorkloads adds what each explanation says about the Pods of its Clusters. It returns the next closing of each Cluster,
 // which the text shows once for all objects.
-func addWorkloads(ctx context.Context, management live.Reader, all []explanation) []closing.Report {
+func addWorkloads(ctx context.Context, management live.Reader, all []explanation) []nextclosing.Report {
 	groups := lists.Map(all, func(e explanation) []client.Object { return e.closes })
 	var closings live.Forecast
 	var reads sync.WaitGroup

@@ -31,9 +31,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/retry"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
@@ -182,7 +182,7 @@ func (r *overrideRun) report() {
 // printClosings foresees the closings that follow a dry run of stop.
 func (r *overrideRun) printClosings() {
 	if r.cmd.Name() == "stop" && r.dryRun != cli.DryRunNone {
-		closing.Print(r.messages, r.management.After(r.pending).Foresee(r.cmd.Context(), [][]client.Object{r.changed}, r.now).ByCluster)
+		nextclosing.Print(r.messages, r.management.After(r.pending).Foresee(r.cmd.Context(), [][]client.Object{r.changed}, r.now).ByCluster)
 	}
 }
 

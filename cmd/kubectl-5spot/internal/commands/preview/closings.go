@@ -21,14 +21,14 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
 // addClosings adds the next closing to each result, as it would be after the files are applied. It returns that of each
 // Cluster, which the text shows once for all results. A preview of another time or of other pools has none.
-func (r *previewRun) addClosings(ctx context.Context) []closing.Report {
+func (r *previewRun) addClosings(ctx context.Context) []nextclosing.Report {
 	if r.clusterErr != nil || r.at != "" || r.onlyUnscheduled || len(r.objects) == 0 {
 		return nil
 	}

@@ -38,12 +38,12 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
-	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/clustertaints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/live"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/manifest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/nextclosing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/shell"
@@ -163,7 +163,7 @@ func suggestFilenameFlag(err error, args []string) error {
 	return err
 }
 
-func printPreviews(w io.Writer, results []*forecast.Preview, closings []closing.Report, html bool) error {
+func printPreviews(w io.Writer, results []*forecast.Preview, closings []nextclosing.Report, html bool) error {
 	switch {
 	case html && len(results) > 1:
 		return fmt.Errorf("-o html shows one object, but %d are selected: specify the name of one, such as %s, or use `kubectl 5spot status -o html`", len(results), results[0].Name)
@@ -172,7 +172,7 @@ func printPreviews(w io.Writer, results []*forecast.Preview, closings []closing.
 	}
 
 	forecast.WriteAll(w, results, useColor(w))
-	closing.Print(w, closings)
+	nextclosing.Print(w, closings)
 	if total := forecast.Total(results); total != "" {
 		fmt.Fprintf(w, "\n%s\n", total)
 	}

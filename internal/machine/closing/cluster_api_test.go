@@ -1,0 +1,185 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package closing
+
+import (
+	"context"
+	"errors"
+	"testing"
+	"time"
+
+	. "github.com/onsi/gomega"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
+)
+
+func controlPlaneMachine() *clusterv1.Machine {
+	return &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{
+		Namespace: "team", Name: "control-plane", Labels: map[string]string{clusterv1.ClusterNameLabel: "prod", clusterv1.MachineControlPlaneLabel: ""},
+	}}
+}
+
+var hostedKind = schema.GroupVersionKind{Group: "controlplane.cluster.x-k8s.io", Version: "v1", Kind: "HostedControlPlane"}
+
+func hosted(isExternal bool) *unstructured.Unstructured {
+	o := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"externalManagedControlPlane": isExternal}}}
+	o.SetGroupVersionKind(hostedKind)
+	o.SetNamespace("team")
+	o.SetName("prod")
+	return o
+}
+
+func TestWhoDrains(t *testing.T) {
+	unknown := []clusterv1.Machine{{Spec: clusterv1.MachineSpec{ProviderID: "host://1"}}}
+	for name, row := range map[string]struct {
+		removal      Removal
+		controlPlane client.Object
+		want         Turn
+	}{
+		"an ordinary removal":                           {Removal{}, controlPlaneMachine(), ByManager},
+		"an ordinary removal after a restore":           {Removal{Machines: unknown}, controlPlaneMachine(), ByManager},
+		"a pre-drain hook":                              {Removal{HasPreDrainHook: true}, controlPlaneMachine(), ByClusterAPI},
+		"a rollout":                                     {Removal{InRollout: true}, controlPlaneMachine(), ByClusterAPI},
+		"a Cluster that only Cluster API reaches":       {Removal{IsCutOff: true}, controlPlaneMachine(), ByClusterAPI},
+		"a rollout with an external control plane":      {Removal{InRollout: true}, hosted(true), ByClusterAPI},
+		"a rollout whose control plane is not external": {Removal{InRollout: true}, hosted(false), ByManager},
+		"a rollout whose control plane cannot be read":  {Removal{InRollout: true}, &corev1.Namespace{ObjectMeta: inJobs("other")}, ByManager},
+		"a hook that Cluster API would skip":            {Removal{HasPreDrainHook: true}, hosted(false), ByManager},
+		"a hook after a restore":                        {Removal{HasPreDrainHook: true, Machines: unknown}, controlPlaneMachine(), AfterNodeLookup},
+		"a MachinePool in any Cluster":                  {Removal{OfMachinePool: true}, hosted(false), ByClusterAPI},
+		"a MachinePool after a restore":                 {Removal{OfMachinePool: true, Machines: unknown}, hosted(true), AfterNodeLookup},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			scheme := runtime.NewScheme()
+			g.Expect(errors.Join(corev1.AddToScheme(scheme), clusterv1.AddToScheme(scheme))).To(Succeed())
+			mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{hostedKind.GroupVersion()})
+			mapper.Add(hostedKind, meta.RESTScopeNamespace)
+			c := fake.NewClientBuilder().WithScheme(scheme).WithRESTMapper(mapper).WithObjects(row.controlPlane).Build()
+
+			row.removal.Cluster = newFixture().cluster
+			row.removal.Cluster.Spec.ControlPlaneRef = clusterv1.ContractVersionedObjectReference{APIGroup: hostedKind.Group, Kind: hostedKind.Kind, Name: "prod"}
+			g.Expect(ClusterAPI{Client: c, APIReader: c}.WhoDrains(t.Context(), row.removal)).To(Equal(row.want))
+		})
+	}
+}
+
+func TestDrainEvictsNothingBeforeAPreDrainHook(t *testing.T) {
+	g := NewWithT(t)
+	f := newFixture()
+	metav1.SetMetaDataAnnotation(&f.machine.ObjectMeta, clusterv1.PreDrainDeleteHookAnnotationPrefix+"/backup", "")
+	d := f.drainer(pod("web"), controlPlaneMachine())
+	g.Expect(d.Drain(t.Context(), f.request())).To(And(HaveField("IsOver", false), HaveField("Obstacle", ContainSubstring("has not found the Node"))))
+
+	f.machine.Status.NodeRef.Name = f.node.Name
+	g.Expect(d.Drain(t.Context(), f.request())).To(And(HaveField("IsOver", true), HaveField("IsLeftToClusterAPI", true)))
+	g.Expect(f.evicted).To(BeEmpty())
+}
+
+func TestDrainIsLeftToClusterAPIIfOnlyTheManagerCannotReachTheCluster(t *testing.T) {
+	for name, row := range map[string]struct {
+		probe metav1.ConditionStatus
+		// probeChanged and second count from the first failed attempt.
+		probeChanged, second time.Duration
+		want                 bool
+	}{
+		"only the manager fails":                     {metav1.ConditionTrue, -time.Hour, outageLag, true},
+		"Cluster API may not have noticed an outage": {metav1.ConditionTrue, -time.Hour, outageLag - time.Second, false},
+		"Cluster API has just reconnected":           {metav1.ConditionTrue, outageLag, outageLag + time.Minute, false},
+		"both fail":                                  {metav1.ConditionFalse, -time.Hour, 5 * time.Minute, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := newFixture()
+			f.machine.Status.NodeRef.Name = f.node.Name
+			f.listErr = rejecting[*corev1.PodList](errForbidden)
+			r := f.request()
+			conditions.Set(f.cluster, metav1.Condition{
+				Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: row.probe, LastTransitionTime: metav1.NewTime(r.Now.Add(row.probeChanged)),
+			})
+
+			d := f.drainer(controlPlaneMachine())
+			g.Expect(d.Drain(t.Context(), r).IsOver).To(BeFalse())
+			r.Now = r.Now.Add(row.second)
+			g.Expect(d.Drain(t.Context(), r)).To(And(HaveField("IsOver", row.want), HaveField("IsLeftToClusterAPI", row.want)))
+		})
+	}
+}
+
+// downConnections is a connection that has been given up.
+type downConnections struct{ workloadtest.Connections }
+
+func (downConnections) Health(client.ObjectKey) connections.Health {
+	return connections.Health{WasTried: true, IsDown: true}
+}
+
+func TestDrainIsLeftToClusterAPIOnlyWithoutAConnectionOrAPermission(t *testing.T) {
+	listFails := func(err error) func(*fixture, *Drainer) {
+		return func(f *fixture, _ *Drainer) { f.listErr = rejecting[*corev1.PodList](err) }
+	}
+	for name, row := range map[string]struct {
+		fail func(*fixture, *Drainer)
+		// cause is part of the Event. It is empty if the manager keeps the drain.
+		cause string
+	}{
+		"there is no connection":     {func(_ *fixture, d *Drainer) { d.Nodes.Clusters.Connections = downConnections{} }, "Workload cluster prod is unreachable"},
+		"Pods may not be listed":     {listFails(errForbidden), "no permission"},
+		"DaemonSets may not be read": {func(f *fixture, _ *Drainer) { f.daemonSetErr = errForbidden }, "no permission"},
+		"a list times out":           {listFails(context.DeadlineExceeded), ""},
+		"the server is overloaded":   {listFails(apierrors.NewTooManyRequests("busy", 1)), ""},
+		"the server fails":           {listFails(apierrors.NewInternalError(errors.New("etcd timed out"))), ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g, f := NewWithT(t), newFixture()
+			f.machine.Status.NodeRef.Name = f.node.Name
+			r := f.request()
+			conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
+			d := f.drainer(controlPlaneMachine(), daemonPod())
+			row.fail(f, d)
+
+			g.Expect(d.Drain(t.Context(), r).IsOver).To(BeFalse())
+			r.Now = r.Now.Add(time.Hour)
+			report := d.Drain(t.Context(), r)
+			g.Expect(report).To(And(HaveField("IsOver", row.cause != ""), HaveField("IsLeftToClusterAPI", row.cause != "")))
+			g.Expect(report.Handover).To(ContainSubstring(row.cause))
+		})
+	}
+}
+
+func TestDrainIsLeftToClusterAPIInsteadOfTimingOutWithoutAnyEviction(t *testing.T) {
+	f := newFixture()
+	f.machine.Status.NodeRef.Name = f.node.Name
+	f.listErr = rejecting[*corev1.PodList](errForbidden)
+	conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
+	r := f.overdue()
+	r.Skips.Volumes = true
+
+	report := f.drainer(controlPlaneMachine()).Drain(t.Context(), r)
+	NewWithT(t).Expect(report).To(And(HaveField("IsLeftToClusterAPI", true), HaveField("Loss", BeZero())))
+}
