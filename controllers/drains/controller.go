@@ -36,8 +36,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -49,7 +49,7 @@ const ControllerName = "pooldrains"
 // Record on the surplus Machines of a pool how far their drains have come.
 // +kubebuilder:rbac:groups=cluster.x-k8s.io,resources=machines,verbs=get;list;watch;patch
 
-// Reconciler drains the Nodes of Machines in the stage [scaledown.Draining].
+// Reconciler drains the Nodes of Machines in the stage [shutdown.Draining].
 type Reconciler struct {
 	// Client reads through the manager's cache.
 	Client client.Client
@@ -71,7 +71,7 @@ type Reconciler struct {
 // SetupWithManager registers the controller with the manager.
 func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, options controller.Options) error {
 	r.Drainer.Nodes = r.Nodes
-	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
+	r.Drainer.ClusterAPI = handover.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
 	ofCluster := index.MachinesOfCluster(r.Client, hasPendingStep)
 	r.Nodes.Requests = index.MachinesOf(r.Client, func(machine *clusterv1.Machine) bool { return hasPendingStep(machine) })
 	r.Nodes.NodeChanged = predicate.Or(workload.TaintsChanged(), shutdown.CordonChanged)
@@ -84,7 +84,7 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 }
 
 func hasPendingStep(machine client.Object) bool {
-	isDraining := machine.GetDeletionTimestamp().IsZero() && scaledown.ShutdownOf(machine).Stage == scaledown.Draining
+	isDraining := machine.GetDeletionTimestamp().IsZero() && shutdown.PoolRecordOf(machine).Stage == shutdown.Draining
 	return isDraining || isDrainedByClusterAPI(machine.(*clusterv1.Machine))
 }
 

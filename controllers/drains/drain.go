@@ -24,15 +24,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -47,11 +44,11 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 		return ctrl.Result{RequeueAfter: closing.PollInterval}, err
 	}
 
-	state := scaledown.ShutdownOf(machine)
+	state := shutdown.PoolRecordOf(machine)
 	match, _ := r.Nodes.Find(machine) // The attempt reports an error.
 
 	if state.Attempt.IsOver && !state.Attempt.Ends(request, match.Node) { // The Node is cordoned again only without this answer.
-		state.Attempt = scaledown.Attempt{}
+		state.Attempt = shutdown.Attempt{}
 		state.SetOn(desired)
 		return ctrl.Result{}, nil
 	}
@@ -60,7 +57,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	if r.Nodes.MayHaveNode(machine) {
 		report = r.Drainer.Drain(ctx, closing.DrainRequest{
 			Cluster: cluster, Machine: machine, Skips: closing.SkipsOf(machine),
-			Timeouts: ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}).Policy().TimeoutsOf(machine),
+			Timeouts: ptr.Deref(state.DrainLimit, shutdown.DrainLimit{}).Policy().TimeoutsOf(machine),
 			Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
 			Confirm:  func(withoutCache bool) (bool, error) { return r.Confirm(ctx, machine, withoutCache) },
 		})
@@ -92,39 +89,17 @@ func (r *Reconciler) readRequest(ctx context.Context, machine *clusterv1.Machine
 }
 
 // attemptOf returns the part of a report that is stored on the Machine.
-func attemptOf(report closing.DrainReport) scaledown.Attempt {
+func attemptOf(report closing.DrainReport) shutdown.Attempt {
 	lost := report.Loss.Failure
 	switch {
 	case !report.IsOver:
-		return scaledown.Attempt{IsRefused: report.IsRefused, Message: status.Shorten(report.Obstacle, maxAttemptBytes)}
+		return shutdown.Attempt{IsRefused: report.IsRefused, Message: status.Shorten(report.Obstacle, maxAttemptBytes)}
 	case lost == nil:
-		return scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI, Message: status.Shorten(report.Handover, maxAttemptBytes)}
+		return shutdown.Attempt{IsOver: true, IsLeftToClusterAPI: report.IsLeftToClusterAPI, Message: status.Shorten(report.Handover, maxAttemptBytes)}
 	default:
-		return scaledown.Attempt{
+		return shutdown.Attempt{
 			IsOver: true, LossReason: lost.Reason, Message: status.Shorten(lost.Message, maxAttemptBytes),
 			OtherLossReasons: report.Loss.Reasons[1:], EventMessage: report.Loss.EventMessage,
 		}
 	}
-}
-
-// endFinishedDrain ends Cluster API's drain of a Node whose Pods have all finished. Before 1.15, Cluster API would keep
-// waiting for those with the behavior WaitCompleted.
-func (r *Reconciler) endFinishedDrain(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) (ctrl.Result, error) {
-	if !r.Drainer.FindRunning(ctx, cluster, machine).AllHaveFinished {
-		return ctrl.Result{RequeueAfter: closing.PollInterval}, nil
-	}
-
-	_, err := status.Metadata(ctx, client.WithFieldOwner(r.Client, shutdown.AfterOwnDrain), machine, func(m *clusterv1.Machine) {
-		shutdown.SkipDrain(&m.ObjectMeta, shutdown.AfterOwnDrain)
-	})
-	return ctrl.Result{}, err
-}
-
-// isDrainedByClusterAPI reports whether Cluster API is draining a Machine that a ScheduledMachine or a scheduled pool has removed.
-func isDrainedByClusterAPI(machine *clusterv1.Machine) bool {
-	isDraining := conditions.GetReason(machine, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingDrainingNodeReason
-	if !isDraining || metav1.HasAnnotation(machine.ObjectMeta, clusterv1.ExcludeNodeDrainingAnnotation) {
-		return false
-	}
-	return !shutdown.DrainOf(machine).Started.IsZero() || scaledown.ShutdownOf(machine).DrainLimit != nil
 }

@@ -42,9 +42,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -61,23 +61,23 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 	r := &Reconciler{Client: c, APIReader: c, Recorder: &record.FakeRecorder{}, Nodes: &workload.Nodes{}}
 	r.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return true, nil }
 	r.Drainer.Nodes = r.Nodes
-	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: c, APIReader: c}
+	r.Drainer.ClusterAPI = handover.ClusterAPI{Client: c, APIReader: c}
 	return r
 }
 
 func TestReconcileEndsADrainWhenThePodIsGone(t *testing.T) {
 	p := newDrainingPool(t, func(*drainingPool) {})
 	p.reconcile()
-	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(And(HaveField("IsOver", false), HaveField("Message", ContainSubstring("jobs/build"))))
+	p.g.Expect(shutdown.PoolRecordOf(p.machine).Attempt).To(And(HaveField("IsOver", false), HaveField("Message", ContainSubstring("jobs/build"))))
 
 	p.pod.Status.Phase = corev1.PodSucceeded
 	p.g.Expect(p.Client.Status().Update(t.Context(), p.pod)).To(Succeed())
 	p.reconcile()
-	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(Equal(scaledown.Attempt{Request: shutdown.DrainOf(p.machine).Started, IsOver: true, CordonedNode: "a"}))
+	p.g.Expect(shutdown.PoolRecordOf(p.machine).Attempt).To(Equal(shutdown.Attempt{Request: shutdown.DrainOf(p.machine).Started, IsOver: true, CordonedNode: "a"}))
 
 	p.g.Expect(p.Client.Patch(t.Context(), &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}, client.RawPatch(types.MergePatchType, []byte(`{"spec":null}`)))).To(Succeed())
 	p.reconcile()
-	p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(BeZero(), "the Node has lost its cordon")
+	p.g.Expect(shutdown.PoolRecordOf(p.machine).Attempt).To(BeZero(), "the Node has lost its cordon")
 }
 
 func TestReconcileEvictsNoPodUnlessTheScalerConfirmsTheDrain(t *testing.T) {
@@ -120,7 +120,7 @@ func newDrainingPool(t *testing.T, change func(*drainingPool)) *drainingPool {
 	}
 	p.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: p.md.Name}
 	p.machine.Status.NodeRef.Name = "a"
-	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&p.machine.ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&p.machine.ObjectMeta)
 	shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
 	change(p)
 
@@ -184,11 +184,11 @@ func TestReconcileStoresTheLossOfADrainAMinuteAfterItsTimeout(t *testing.T) {
 		p.reconcile()
 		time.Sleep(shutdown.TimeToStop - time.Second)
 		p.reconcile()
-		p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(HaveField("IsOver", false))
+		p.g.Expect(shutdown.PoolRecordOf(p.machine).Attempt).To(HaveField("IsOver", false))
 
 		time.Sleep(time.Second)
 		p.reconcile()
-		p.g.Expect(scaledown.ShutdownOf(p.machine).Attempt).To(And(
+		p.g.Expect(shutdown.PoolRecordOf(p.machine).Attempt).To(And(
 			HaveField("IsOver", true), HaveField("LossReason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("jobs/build"))))
 	})
 }

@@ -28,7 +28,6 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fleetmodel"
 )
@@ -150,7 +149,7 @@ var situations = map[string]struct {
 			stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], "{", `{"managerDrains":true,`, 1)
 			o.Apply(o.workers.Deployment)
 			for _, machine := range o.workers.Running {
-				scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&machine.ObjectMeta)
+				shutdown.PoolRecord{Stage: shutdown.Draining}.SetOn(&machine.ObjectMeta)
 				shutdown.Drain{Started: o.Clock.Now()}.SetOn(&machine.ObjectMeta)
 			}
 		},

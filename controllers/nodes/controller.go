@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -106,7 +107,7 @@ func (r *Reconciler) cordonOf(ctx context.Context, cluster *clusterv1.Cluster, m
 		return nil
 	case progress.Started.IsZero() || !isDrainWanted:
 		return &shutdown.Cordon{}
-	case closing.ClusterAPI{Client: r.Client, APIReader: r.Nodes.APIReader}.NeedsCordon(ctx, cluster, machine):
+	case closing.NeedsCordon(ctx, handover.ClusterAPI{Client: r.Client, APIReader: r.Nodes.APIReader}, cluster, machine):
 		return new(progress.Cordon())
 	default:
 		return nil

@@ -44,7 +44,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/fakeindex"
@@ -179,27 +178,27 @@ func (o *owned) settle() *corev1.Node {
 }
 
 // enter does what the controller that times the shutdown would do for a stage, and settles.
-func (o *owned) enter(stage scaledown.Stage) {
-	hour := map[scaledown.Stage]int{scaledown.Reopening: 12, scaledown.Notified: 17, scaledown.Closing: 18, scaledown.Draining: 19}[stage]
+func (o *owned) enter(stage shutdown.Stage) {
+	hour := map[shutdown.Stage]int{shutdown.Reopening: 12, shutdown.Notified: 17, shutdown.WaitingForIdle: 18, shutdown.Draining: 19}[stage]
 	o.clock.SetTime(atHour(hour))
-	if o.sm != nil && stage == scaledown.Closing {
+	if o.sm != nil && stage == shutdown.WaitingForIdle {
 		o.edit(o.sm, func() { o.sm.Spec.ShutdownWhenIdle = true })
 	}
 
 	o.edit(o.machine, func() {
 		meta := &o.machine.ObjectMeta
 		switch {
-		case o.sm == nil && stage == scaledown.Reopening:
-			scaledown.Shutdown{Stage: stage}.SetOn(meta)
+		case o.sm == nil && stage == shutdown.Reopening:
+			shutdown.PoolRecord{Stage: stage}.SetOn(meta)
 		case o.sm == nil:
-			scaledown.Shutdown{Stage: stage, Notices: []string{testNotice}}.SetOn(meta)
+			shutdown.PoolRecord{Stage: stage, Notices: []string{testNotice}}.SetOn(meta)
 		case hour >= 18:
 			shutdown.Start{Time: atHour(18)}.SetOn(meta)
 		default:
 			shutdown.Start{}.SetOn(meta)
 			shutdown.Drain{}.SetOn(meta)
 		}
-		if stage == scaledown.Draining {
+		if stage == shutdown.Draining {
 			shutdown.Drain{Started: atHour(19)}.SetOn(meta)
 		}
 	})
@@ -228,14 +227,14 @@ func (o *owned) pauseOwner() {
 
 func TestEachOwnerGetsTheSameNode(t *testing.T) {
 	const team, closing = "team", "closing"
-	stages := func(all ...scaledown.Stage) func(*owned) {
+	stages := func(all ...shutdown.Stage) func(*owned) {
 		return func(o *owned) {
 			for _, stage := range all {
 				o.enter(stage)
 			}
 		}
 	}
-	notify, closeNode, drain, cancel := stages(scaledown.Notified), stages(scaledown.Closing), stages(scaledown.Draining), stages(scaledown.Reopening)
+	notify, closeNode, drain, cancel := stages(shutdown.Notified), stages(shutdown.WaitingForIdle), stages(shutdown.Draining), stages(shutdown.Reopening)
 	declareOther := func(o *owned) { o.declare("other") }
 	onNode := func(change func(*corev1.Node)) func(*owned) { return func(o *owned) { o.editNode(change) } }
 	cordon := onNode(func(n *corev1.Node) { n.Spec.Unschedulable = true })
@@ -305,7 +304,7 @@ func TestEachOwnerGetsTheSameNode(t *testing.T) {
 func (o *owned) work() (pods *int32, example, problem string) {
 	o.settle()
 	if o.sm == nil {
-		state := scaledown.ShutdownOf(o.machine)
+		state := shutdown.PoolRecordOf(o.machine)
 		return state.Pods, state.Example, state.Problem
 	}
 
@@ -322,7 +321,7 @@ func TestEachOwnerLearnsOfTheWorkOnlyAfterTheClosingTaintHasTakenEffect(t *testi
 	for kind, owner := range owners {
 		t.Run(kind, func(t *testing.T) {
 			o := newOwned(t, owner, podOn("a", "b"), podOn("a", "a"), podOn("other", "c"))
-			o.enter(scaledown.Closing)
+			o.enter(shutdown.WaitingForIdle)
 			o.clock.SetTime(atHour(18).Add(idlePollInterval - time.Second))
 			pods, _, _ := o.work()
 			o.g.Expect(pods).To(BeNil(), "the scheduler may be binding a Pod")
@@ -344,7 +343,7 @@ func TestEachOwnerReportsARefusedCordonUntilItSucceeds(t *testing.T) {
 	for kind, owner := range owners {
 		t.Run(kind, func(t *testing.T) {
 			o := newOwned(t, owner)
-			o.enter(scaledown.Draining)
+			o.enter(shutdown.Draining)
 			o.editNode(func(n *corev1.Node) { n.Spec.Unschedulable = false })
 
 			cluster := client.ObjectKeyFromObject(o.cluster)
@@ -374,7 +373,7 @@ func TestEachOwnerGetsItsCordonAlthoughAPolicyRefusesTheTaints(t *testing.T) {
 		t.Run(kind, func(t *testing.T) {
 			o := newOwned(t, owner)
 			o.pauseMachine(true)
-			o.enter(scaledown.Draining)
+			o.enter(shutdown.Draining)
 			o.pauseMachine(false)
 			workloadtest.Connect(&o.Nodes.Nodes, client.ObjectKeyFromObject(o.cluster), interceptor.NewClient(o.remote.(client.WithWatch), interceptor.Funcs{
 				Apply: func(context.Context, client.WithWatch, runtime.ApplyConfiguration, ...client.ApplyOption) error {

@@ -33,7 +33,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
@@ -46,7 +45,7 @@ import (
 // hasShutdownStep reports whether the scaler has asked for a step in the Machine's annotation, or something must be undone
 // that no owner wants: the shutdown of an orphaned Machine, or the closing taint of a Node that has a Machine again.
 func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
-	state := scaledown.ShutdownOf(machine)
+	state := shutdown.PoolRecordOf(machine)
 	if !machine.DeletionTimestamp.IsZero() { // The Pods that have outlasted a drain can finish while a volume keeps their host.
 		step := conditions.GetReason(machine, clusterv1.MachineDeletingCondition)
 		return state.TimedOut != "" && !state.OutlivedItsPods() && step == clusterv1.MachineDeletingWaitingForVolumeDetachReason
@@ -58,17 +57,17 @@ func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
 	node := r.peek(machine)
 	isOfShutdown := func(t corev1.Taint) bool { return t.Key == v1alpha1.ClosingTaint || taints.IsNotice(t.Key) }
 	hasLeftover := node != nil && (slices.ContainsFunc(node.Spec.Taints, isOfShutdown) || shutdown.HasOwnCordon(node))
-	return state.Stage != "" || isDrainCancelled(machine) || hasLeftover
+	return state.Stage != shutdown.Running || isDrainCancelled(machine) || hasLeftover
 }
 
 func isDrainCancelled(machine *clusterv1.Machine) bool {
-	stage := scaledown.ShutdownOf(machine).Stage
-	return !shutdown.DrainOf(machine).Started.IsZero() && stage != scaledown.Draining && stage != scaledown.Removing
+	stage := shutdown.PoolRecordOf(machine).Stage
+	return !shutdown.DrainOf(machine).Started.IsZero() && stage != shutdown.Draining && stage != shutdown.Removing
 }
 
 // addPoolShutdown declares what the stage in the Machine's annotation asks for.
 func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sources, in *decide.Input) {
-	state := scaledown.ShutdownOf(in.Machine)
+	state := shutdown.PoolRecordOf(in.Machine)
 	in.ScheduleTime = r.Clock.Now()
 	in.ClosingTaint = v1alpha1.PoolClosingTaint
 	in.Notices = state.Notices
@@ -86,15 +85,15 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sourc
 		in.Cordon = nil
 	}
 
-	in.NeedsFreshNode = isCancelled || state.Stage == scaledown.Reopening
+	in.NeedsFreshNode = isCancelled || state.Stage == shutdown.Reopening
 	switch state.Stage {
-	case scaledown.Closing:
+	case shutdown.WaitingForIdle:
 		in.Closing, in.CountsWork = decide.Add, true
-	case scaledown.Counting:
+	case shutdown.Counting:
 		in.Closing, in.CountsWork, in.JudgesWork = decide.Keep, true, true
-	case scaledown.Draining, scaledown.Removing:
+	case shutdown.Draining, shutdown.Removing:
 		in.Closing = decide.Keep
-	case scaledown.Notified, scaledown.Reopening:
+	case shutdown.Notified, shutdown.Reopening:
 	}
 }
 
@@ -110,19 +109,19 @@ func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result 
 		return nil
 	}
 
-	state := scaledown.ShutdownOf(machine)
+	state := shutdown.PoolRecordOf(machine)
 	state.Pods = result.Pods
 	state.Example = result.Example
 	state.Effect = result.Effect
 	state.Problem = result.Message
-	state.Protected = result.Protected && state.Stage == scaledown.Counting
+	state.Protected = result.Protected && state.Stage == shutdown.Counting
 
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}
 	if result.Outcome == workload.Done && isDrainCancelled(machine) {
 		shutdown.Drain{}.SetOn(desired)
 	}
-	if result.Outcome == workload.Done && state.Stage == scaledown.Reopening && !capi.IsNodeUnknown(machine) {
-		state.Stage = ""
+	if result.Outcome == workload.Done && state.Stage == shutdown.Reopening && !capi.IsNodeUnknown(machine) {
+		state.Stage = shutdown.Running
 	}
 
 	state.SetOn(desired)

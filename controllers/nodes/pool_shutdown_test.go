@@ -27,7 +27,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
@@ -40,7 +39,7 @@ func undeclared(o *owned) {
 
 func TestCancelledShutdownLeavesNothingOnTheMachineOfAPool(t *testing.T) {
 	o := newOwned(t, undeclared)
-	for _, stage := range []scaledown.Stage{scaledown.Notified, scaledown.Closing, scaledown.Draining, scaledown.Reopening} {
+	for _, stage := range []shutdown.Stage{shutdown.Notified, shutdown.WaitingForIdle, shutdown.Draining, shutdown.Reopening} {
 		o.enter(stage)
 	}
 
@@ -49,7 +48,7 @@ func TestCancelledShutdownLeavesNothingOnTheMachineOfAPool(t *testing.T) {
 }
 
 func TestShutdownOfAnOrphanedMachineIsCancelled(t *testing.T) {
-	for _, stage := range []scaledown.Stage{scaledown.Notified, scaledown.Closing, scaledown.Draining} {
+	for _, stage := range []shutdown.Stage{shutdown.Notified, shutdown.WaitingForIdle, shutdown.Draining} {
 		o := newOwned(t, owners["ScheduledMachine"])
 		o.enter(stage)
 		o.edit(o.sm, func() { o.sm.Finalizers = []string{"example.com/keep"} })
@@ -87,7 +86,7 @@ func TestPodsAreCountedOnANodeThatClusterAPIHasNotLinked(t *testing.T) {
 			o.edit(o.machine, func() { o.machine.Spec.ProviderID = row.providerID })
 			o.machine.Status.NodeRef.Name = ""
 			o.g.Expect(o.Client.Status().Update(t.Context(), o.machine)).To(Succeed())
-			o.enter(scaledown.Closing)
+			o.enter(shutdown.WaitingForIdle)
 
 			o.clock.SetTime(atHour(19))
 			pods, _, problem := o.work()
@@ -98,39 +97,39 @@ func TestPodsAreCountedOnANodeThatClusterAPIHasNotLinked(t *testing.T) {
 
 func TestCountForAChoiceReportsWhatADrainWouldDo(t *testing.T) {
 	o := newOwned(t, undeclared, podOn("a", "build"))
-	o.enter(scaledown.Counting)
-	o.g.Expect(scaledown.ShutdownOf(o.machine)).To(And(HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork)))
+	o.enter(shutdown.Counting)
+	o.g.Expect(shutdown.PoolRecordOf(o.machine)).To(And(HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork)))
 }
 
 func TestLostCordonIsRestoredOnlyAfterTheAnswerOfTheDrainIsWithdrawn(t *testing.T) {
 	o := newOwned(t, undeclared)
-	o.enter(scaledown.Draining)
-	answer := func(attempt scaledown.Attempt) {
-		o.edit(o.machine, func() { scaledown.Shutdown{Stage: scaledown.Draining, Attempt: attempt}.SetOn(&o.machine.ObjectMeta) })
+	o.enter(shutdown.Draining)
+	answer := func(attempt shutdown.Attempt) {
+		o.edit(o.machine, func() { shutdown.PoolRecord{Stage: shutdown.Draining, Attempt: attempt}.SetOn(&o.machine.ObjectMeta) })
 	}
 
-	answer(scaledown.Attempt{IsOver: true, CordonedNode: "a"})
+	answer(shutdown.Attempt{IsOver: true, CordonedNode: "a"})
 	o.editNode(func(n *corev1.Node) { n.Spec.Unschedulable = false })
 	o.g.Expect(o.settle().Spec.Unschedulable).To(BeFalse())
-	answer(scaledown.Attempt{})
+	answer(shutdown.Attempt{})
 	o.g.Expect(o.settle().Spec.Unschedulable).To(BeTrue())
 }
 
 func TestHasShutdownStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testing.T) {
 	const waiting = clusterv1.MachineDeletingWaitingForVolumeDetachReason
 	for name, row := range map[string]struct {
-		state scaledown.Shutdown
+		state shutdown.PoolRecord
 		step  string
 		want  bool
 	}{
-		"Pods may remain":           {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, waiting, true},
-		"the Pods have stopped":     {scaledown.Shutdown{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
-		"the drain ended in time":   {scaledown.Shutdown{}, waiting, false},
-		"the host is being deleted": {scaledown.Shutdown{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
+		"Pods may remain":           {shutdown.PoolRecord{TimedOut: "Pod jobs/build"}, waiting, true},
+		"the Pods have stopped":     {shutdown.PoolRecord{TimedOut: "Pod jobs/build", Pods: new(int32(0))}, waiting, false},
+		"the drain ended in time":   {shutdown.PoolRecord{}, waiting, false},
+		"the host is being deleted": {shutdown.PoolRecord{TimedOut: "Pod jobs/build"}, clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason, false},
 	} {
 		machine := &clusterv1.Machine{ObjectMeta: metav1.ObjectMeta{DeletionTimestamp: new(metav1.Unix(1, 0))}}
 		machine.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: row.step}}
-		row.state.Stage = scaledown.Removing
+		row.state.Stage = shutdown.Removing
 		row.state.SetOn(&machine.ObjectMeta)
 		NewWithT(t).Expect(new(Reconciler).hasShutdownStep(machine)).To(Equal(row.want), name)
 	}

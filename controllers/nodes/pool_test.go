@@ -38,10 +38,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -159,11 +159,11 @@ func TestReconcileRemovesANoticeAfterTheScheduledPoolWasDeleted(t *testing.T) {
 	const notice = v1alpha1.NoticeTaintPrefix + "2h"
 	g, m := NewWithT(t), newMember(t, metav1.Condition{Status: metav1.ConditionTrue, Reason: v1alpha1.TaintsAppliedReason})
 	m.createPool()
-	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{notice}}.SetOn(&m.machine.ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Notified, Notices: []string{notice}}.SetOn(&m.machine.ObjectMeta)
 	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(ConsistOf(notice + ":NoSchedule"))
 
-	scaledown.Shutdown{}.SetOn(&m.machine.ObjectMeta)
+	shutdown.PoolRecord{}.SetOn(&m.machine.ObjectMeta)
 	g.Expect(m.Client.Update(t.Context(), m.machine)).To(Succeed())
 	g.Expect(m.reconcileTaints()).To(BeEmpty())
 	g.Expect(m.machine.Status.Conditions).To(BeEmpty())

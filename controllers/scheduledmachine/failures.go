@@ -31,6 +31,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -68,7 +69,7 @@ func (r *Reconciler) reportShutdownLoss(ctx context.Context, s state.Snapshot) s
 // could miss that moment: Cluster API overwrites their list, and may remove the Machine immediately afterwards.
 func (r *Reconciler) watchHostDeletions() handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-		deletion := state.HostDeletionOf(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
+		deletion := handover.HostDeletionOf(e.ObjectOld.(*clusterv1.Machine), e.ObjectNew.(*clusterv1.Machine), time.Now())
 		if deletion == nil {
 			return
 		}

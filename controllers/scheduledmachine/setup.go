@@ -40,6 +40,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
@@ -122,7 +123,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 func (r *Reconciler) connectParts() {
 	r.observer = observe.Observer{
 		Objects:          providers.Client{Client: r.Client, APIReader: r.APIReader, Cache: r.Cache, Watcher: &providers.Watcher{}, Shared: &providers.SharedReads{}},
-		Drainer:          &closing.Drainer{Nodes: r.Nodes, ClusterAPI: closing.ClusterAPI{Client: r.Client, APIReader: r.APIReader}},
+		Drainer:          &closing.Drainer{Nodes: r.Nodes, ClusterAPI: handover.ClusterAPI{Client: r.Client, APIReader: r.APIReader}},
 		Explainer:        stuck.NewExplainer(r.Client, r.APIReader),
 		WatchFilterValue: r.WatchFilterValue,
 	}

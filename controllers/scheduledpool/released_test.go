@@ -48,6 +48,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	poolstatus "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -397,7 +398,7 @@ func TestTimedOutMachineOfAReleaseBecomesAWarningThatNamesItsPod(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		g := NewWithT(t)
 		machine := readStored(t, "v0.1.8/timed-out-machine", &clusterv1.Machine{})
-		g.Expect(scaledown.ShutdownOf(machine).TimedOut).To(ContainSubstring("cannot evict pod"))
+		g.Expect(shutdown.PoolRecordOf(machine).TimedOut).To(ContainSubstring("cannot evict pod"))
 		<-time.After(time.Until(machine.DeletionTimestamp.Add(time.Minute)))
 		s := loadPool(t, "v0.1.8/timed-out", machine)
 		night := s.schedule.Status.PoolStatuses[0].Outcome.UnwantedHosts.Since.Add(time.Minute)
@@ -415,8 +416,8 @@ func TestTimedOutMachineOfAReleaseBecomesAWarningThatNamesItsPod(t *testing.T) {
 func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 	g := NewWithT(t)
 	machine := readStored(t, "v0.1.16/draining-machine", &clusterv1.Machine{})
-	g.Expect(scaledown.ShutdownOf(machine)).To(And(
-		HaveField("Stage", scaledown.Draining), HaveField("Attempt.Message", ContainSubstring("disruption budget"))))
+	g.Expect(shutdown.PoolRecordOf(machine)).To(And(
+		HaveField("Stage", shutdown.Draining), HaveField("Attempt.Message", ContainSubstring("disruption budget"))))
 	s := loadPool(t, "v0.1.16/draining", machine)
 	s.blocksDrains = true
 	g.Expect(pool.Of(s.pool).State().ManagerDrains()).To(BeTrue())
@@ -435,7 +436,7 @@ func TestReconcilerKeepsAHostThatAReleaseIsDraining(t *testing.T) {
 func TestReconcilerKeepsASurplusHostWhoseDrainAReleaseFoundRefused(t *testing.T) {
 	g := NewWithT(t)
 	machine := readStored(t, "v0.1.17/draining-machine", &clusterv1.Machine{})
-	g.Expect(scaledown.ShutdownOf(machine)).To(And(HaveField("Stage", scaledown.Draining), HaveField("Attempt.IsRefused", true)))
+	g.Expect(shutdown.PoolRecordOf(machine)).To(And(HaveField("Stage", shutdown.Draining), HaveField("Attempt.IsRefused", true)))
 	s := loadPool(t, "v0.1.17/draining", machine)
 	s.blocksDrains = true
 	stored := maps.Clone(s.pool.Annotations)

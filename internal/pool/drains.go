@@ -28,7 +28,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
@@ -37,11 +36,11 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 	var names []string
 	for _, m := range drainingMachines(machines) {
 		names = append(names, m.Name)
-		state := scaledown.ShutdownOf(m)
+		state := shutdown.PoolRecordOf(m)
 		started := shutdown.DrainOf(m).Started
-		limit := ptr.Deref(state.DrainLimit, scaledown.DrainLimit{})
+		limit := ptr.Deref(state.DrainLimit, shutdown.DrainLimit{})
 		progress.Surplus++
-		progress.DeletionTimeout = max(progress.DeletionTimeout, scaledown.DeletionTimeout(limit, m))
+		progress.DeletionTimeout = max(progress.DeletionTimeout, shutdown.DeletionTimeout(limit, m))
 		if state.Attempt.IsRefused {
 			progress.RefusedDrain = cmp.Or(progress.RefusedDrain, describeManagersDrain(m, state.Attempt))
 			progress.RefusalIsUnlimited = progress.RefusalIsUnlimited || limit.TimeoutOf(m) == 0
@@ -92,7 +91,7 @@ func describeKeptHosts(machines []clusterv1.Machine) string {
 	}
 }
 
-func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) string {
+func describeManagersDrain(m *clusterv1.Machine, attempt shutdown.Attempt) string {
 	switch {
 	case annotations.HasPaused(m):
 		return "Machine " + m.Name + " cannot be drained, because it has the annotation " + clusterv1.PausedAnnotation
@@ -105,7 +104,7 @@ func describeManagersDrain(m *clusterv1.Machine, attempt scaledown.Attempt) stri
 
 // describeDeadline returns the end of the wait that a drain has reached, or "" if it has no limit.
 func describeDeadline(m *clusterv1.Machine) string {
-	limit := ptr.Deref(scaledown.ShutdownOf(m).DrainLimit, scaledown.DrainLimit{})
+	limit := ptr.Deref(shutdown.PoolRecordOf(m).DrainLimit, shutdown.DrainLimit{})
 	progress := shutdown.DrainOf(m)
 	deadline := limit.Policy().TimeoutsOf(m).Deadline(progress)
 	if progress.Started.IsZero() || deadline.IsZero() {
@@ -118,7 +117,7 @@ func describeDeadline(m *clusterv1.Machine) string {
 func drainingMachines(machines []clusterv1.Machine) (draining []*clusterv1.Machine) {
 	for i := range machines {
 		m := &machines[i]
-		if m.DeletionTimestamp.IsZero() && scaledown.ShutdownOf(m).Stage == scaledown.Draining {
+		if m.DeletionTimestamp.IsZero() && shutdown.PoolRecordOf(m).Stage == shutdown.Draining {
 			draining = append(draining, m)
 		}
 	}

@@ -32,6 +32,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -145,11 +146,11 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 
 	kept := p.Replicas()
 	for i := range machines {
-		switch m, closing := &machines[i], scaledown.ShutdownOf(&machines[i]); {
+		switch m, closing := &machines[i], shutdown.PoolRecordOf(&machines[i]); {
 		case !m.DeletionTimestamp.IsZero():
-		case closing.Stage == scaledown.Draining:
+		case closing.Stage == shutdown.Draining:
 			kept--
-		case closing.Stage == scaledown.Reopening && closing.Problem != "":
+		case closing.Stage == shutdown.Reopening && closing.Problem != "":
 			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
@@ -203,7 +204,7 @@ func (p Pool) removedMachines(machines []clusterv1.Machine) (removed []clusterv1
 		isUnwanted := wantsNone || slices.Contains(scaledAway, m)
 		if !m.DeletionTimestamp.IsZero() && isUnwanted {
 			removed = append(removed, *m)
-			timeout = max(timeout, scaledown.DeletionTimeout(state.DrainLimitOf(m), m))
+			timeout = max(timeout, shutdown.DeletionTimeout(state.DrainLimitOf(m), m))
 		}
 	}
 	return removed, timeout

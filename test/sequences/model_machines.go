@@ -28,7 +28,6 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // idleDelay is how long the model waits after a Node gets the closing taint, before it counts the Node's Pods.
@@ -149,7 +148,7 @@ func (m *model) advance(o *clusterv1.Machine) {
 	case o.DeletionTimestamp != nil:
 		m.drain(o)
 	case !hasNode && o.Spec.ProviderID != "" && m.setup.disconnected:
-		if !m.setup.ManagerDown && scaledown.ShutdownOf(o).Stage == scaledown.Counting { // The manager still reaches the Node.
+		if !m.setup.ManagerDown && shutdown.PoolRecordOf(o).Stage == shutdown.Counting { // The manager still reaches the Node.
 			m.advanceShutdown(o)
 		}
 	case !hasNode && (o.Spec.ProviderID != "" || !m.setup.noBoots):
@@ -208,24 +207,24 @@ func (m *model) wakeBy(timer string, due time.Time) {
 }
 
 func (m *model) advanceShutdown(o *clusterv1.Machine) {
-	state, pods := scaledown.ShutdownOf(o), int32(0)
+	state, pods := shutdown.PoolRecordOf(o), int32(0)
 	if m.isBusy(o) || m.hasProtectedPod(o) {
 		pods = 1
 	}
 	switch state.Stage {
-	case scaledown.Reopening:
+	case shutdown.Reopening:
 		delete(m.closedAt, o.Name)
-		state = scaledown.Shutdown{}
-	case scaledown.Closing:
+		state = shutdown.PoolRecord{}
+	case shutdown.WaitingForIdle:
 		m.closedAt[o.Name] = cmp.Or(m.closedAt[o.Name], m.setup.Now)
 		if due := m.closedAt[o.Name].Add(idleDelay); m.setup.Now.Before(due) {
 			m.wakeBy(nodeTimer, due)
 			return
 		}
-	case scaledown.Notified:
+	case shutdown.Notified:
 		delete(m.closedAt, o.Name)
 		return
-	case scaledown.Counting: // The count reports no budget, so that blocked Nodes are still chosen.
+	case shutdown.Counting: // The count reports no budget, so that blocked Nodes are still chosen.
 	default:
 		return
 	}

@@ -32,9 +32,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/drains"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -47,15 +46,15 @@ func (m *model) newDrainer(c client.Client, scaler *scaling.Reconciler) reconcil
 	connected := workloadtest.Connect(&workload.Nodes{}, client.ObjectKey{Namespace: m.user.Namespace, Name: modelName}, workloadCluster{model: m})
 	r := &drains.Reconciler{Client: c, APIReader: c, Recorder: m.events, Nodes: connected, Confirm: scaler.ConfirmDrain}
 	r.Drainer.Nodes = connected
-	r.Drainer.ClusterAPI = closing.ClusterAPI{Client: c, APIReader: c}
+	r.Drainer.ClusterAPI = handover.ClusterAPI{Client: c, APIReader: c}
 	return r
 }
 
 // needsDrainer reports whether the manager is draining the Node of a running Machine, or must cancel that drain.
 func needsDrainer(o *clusterv1.Machine) bool {
-	stage := scaledown.ShutdownOf(o).Stage
-	isCancelled := stage != scaledown.Removing && !shutdown.DrainOf(o).Started.IsZero()
-	return o.DeletionTimestamp == nil && (stage == scaledown.Draining || isCancelled)
+	stage := shutdown.PoolRecordOf(o).Stage
+	isCancelled := stage != shutdown.Removing && !shutdown.DrainOf(o).Started.IsZero()
+	return o.DeletionTimestamp == nil && (stage == shutdown.Draining || isCancelled)
 }
 
 // runDrainer makes one attempt for each drain. A real manager polls. The model skips the polls that can find nothing new,
@@ -81,7 +80,7 @@ func (m *model) attemptDrains(ctx context.Context) error {
 			return err
 		}
 
-		limit := ptr.Deref(scaledown.ShutdownOf(o).DrainLimit, scaledown.DrainLimit{})
+		limit := ptr.Deref(shutdown.PoolRecordOf(o).DrainLimit, shutdown.DrainLimit{})
 		if due := limit.Policy().TimeoutsOf(o).Deadline(shutdown.DrainOf(o)); due.After(m.setup.Now) {
 			m.wakeBy(drainTimer, due)
 		}
@@ -96,7 +95,7 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 		return
 	}
 
-	if scaledown.ShutdownOf(o).Stage != scaledown.Draining {
+	if shutdown.PoolRecordOf(o).Stage != shutdown.Draining {
 		if m.nodes[o.Name].cordon != nil {
 			m.nodes[o.Name] = hostNode{}
 		}
@@ -105,7 +104,7 @@ func (m *model) writeCordon(o *clusterv1.Machine) {
 	}
 
 	node, _ := m.Cached(client.ObjectKey{}, o.Name)
-	isAnswered := scaledown.ShutdownOf(o).Attempt.CordonedNode != ""
+	isAnswered := shutdown.PoolRecordOf(o).Attempt.CordonedNode != ""
 	if o.Spec.ProviderID != "" && !isAnswered && !progress.Cordon().IsOn(node) {
 		progress.Cordon().SetOn(node)
 		cordoned := m.nodes[o.Name]

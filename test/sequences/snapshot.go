@@ -32,7 +32,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // Snapshot is what a user sees of the pool after the controllers have finished their work.
@@ -156,9 +155,9 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 	for i := range machines.Items {
 		m := &machines.Items[i]
 		has := func(key string) bool { return metav1.HasAnnotation(m.ObjectMeta, key) }
-		progress := scaledown.ShutdownOf(m)
-		if progress.Stage == scaledown.Removing && progress.Attempt.IsOver { // Its drain lasts until the replicas are lowered.
-			progress.Stage = scaledown.Draining
+		progress := shutdown.PoolRecordOf(m)
+		if progress.Stage == shutdown.Removing && progress.Attempt.IsOver { // Its drain lasts until the replicas are lowered.
+			progress.Stage = shutdown.Draining
 		}
 		s.machines = append(s.machines, machine{
 			uid:              m.UID,
@@ -166,25 +165,25 @@ func (u User) Observe(ctx context.Context) (s Snapshot, err error) {
 			outdated:         has(outdatedAnnotation),
 			idle:             has(idleAnnotation),
 			notified:         len(progress.Notices) > 0,
-			closed:           progress.Stage == scaledown.Closing,
+			closed:           progress.Stage == shutdown.WaitingForIdle,
 			ready:            conditions.IsTrue(m, clusterv1.MachineReadyCondition),
 			failed:           hasFailed(m),
 			gated:            has(gatedAnnotation),
 			cordoned:         has(cordonedAnnotation),
 			detaching:        isDetaching(m) || m.DeletionTimestamp == nil && !shutdown.DrainOf(m).Ended.IsZero(),
-			draining:         m.DeletionTimestamp == nil && progress.Stage == scaledown.Draining,
+			draining:         m.DeletionTimestamp == nil && progress.Stage == shutdown.Draining,
 			leftToClusterAPI: has(leftToClusterAPIAnnotation),
 			markedByOthers:   m.Annotations[clusterv1.DeleteMachineAnnotation] == "true",
 			protected:        has(protectedAnnotation),
 			unknownNode:      m.Spec.ProviderID != "" && !m.Status.NodeRef.IsDefined(),
 		})
-		if m.DeletionTimestamp == nil && progress.Stage != scaledown.Draining && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
+		if m.DeletionTimestamp == nil && progress.Stage != shutdown.Draining && conditions.IsTrue(m, clusterv1.MachineReadyCondition) && !has(gatedAnnotation) {
 			s.ReadyNodes++
 		}
 		if m.DeletionTimestamp == nil && len(progress.Notices) > 0 {
 			s.NotifiedNodes++
 		}
-		if m.DeletionTimestamp == nil && has(scaledown.ShutdownAnnotation) && progress.Stage != scaledown.Notified {
+		if m.DeletionTimestamp == nil && has(shutdown.PoolAnnotation) && progress.Stage != shutdown.Notified {
 			s.ClosedNodes++
 		}
 	}

@@ -37,7 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/availability"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
@@ -110,8 +110,8 @@ func (r *Reconciler) Init() *Reconciler {
 // reader returns the reader for the functions of package pool.
 func (r *Reconciler) reader() client.Reader { return pool.Indexed(r.Client) }
 
-func (r *Reconciler) clusterAPI() closing.ClusterAPI {
-	return closing.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
+func (r *Reconciler) clusterAPI() handover.ClusterAPI {
+	return handover.ClusterAPI{Client: r.Client, APIReader: r.APIReader}
 }
 
 // Reconcile scales one MachineDeployment or reports why it cannot, and requeues at the next schedule
@@ -209,8 +209,8 @@ func (r *Reconciler) observe(ctx context.Context, req ctrl.Request, p pool.Pool)
 
 	in := p.Input(sources, now)
 	in.SettlingTime = r.SettlingTime
-	removal := closing.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines) && !drainsAllNodes(in)}
-	in.ManagerDrains = len(sources) > 0 && scaledown.CountRemaining(machines) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != closing.ByClusterAPI
+	removal := handover.Removal{Cluster: cluster, Machines: machines, OfMachinePool: p.IsMachinePool(), InRollout: p.IsRollingOut(machines) && !drainsAllNodes(in)}
+	in.ManagerDrains = len(sources) > 0 && scaledown.CountRemaining(machines) > 0 && r.clusterAPI().WhoDrains(ctx, removal) != handover.ByClusterAPI
 	o := decide.Observe(cluster, p, machines, in)
 	o.SkipsInterruptedDrains = r.skipsInterruptedDrains(ctx, o)
 	o.TakeOverPolicyMissing = r.isTakeOverPolicyMissing(ctx, o) // takeOver needs an admission policy, which a dry run detects.

@@ -36,8 +36,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
@@ -74,7 +74,7 @@ func TestReconcileReportsAndReturnsAFailedWrite(t *testing.T) {
 func TestReconcileReportsAScaleDownThatWaitsForARejectedMark(t *testing.T) {
 	g, f, events := NewWithT(t), NewFixture(6).WithMachines("a", "b", "c", "d", "e", "f"), record.NewFakeRecorder(10)
 	f.InTopology(AlwaysFive)
-	scaledown.Shutdown{Stage: scaledown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.Machines[0].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Notified, Notices: []string{v1alpha1.NoticeTaintPrefix + "2h"}}.SetOn(&f.Machines[0].ObjectMeta)
 	objects := NewClientBuilder().WithObjects(f.MD, f.Cluster).WithStatusSubresource(f.MD)
 	for i := range f.Machines {
 		f.Machines[i].Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: f.MD.Name}

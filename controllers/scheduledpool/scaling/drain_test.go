@@ -36,8 +36,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 var hostedControlPlane = schema.GroupVersionKind{Group: "controlplane.cluster.x-k8s.io", Version: "v1beta2", Kind: "HostControlPlane"}
@@ -116,7 +116,7 @@ func (p *closedPool) settle() string {
 	p.g.Expect(err).NotTo(HaveOccurred())
 	text := fmt.Sprint(p.pool.Replicas())
 	for i := range machines {
-		if stage := scaledown.ShutdownOf(&machines[i]).Stage; stage != "" {
+		if stage := shutdown.PoolRecordOf(&machines[i]).Stage; stage != "" {
 			text += fmt.Sprintf(" %s:%s", machines[i].Name, stage)
 		}
 	}
@@ -180,7 +180,7 @@ func TestReconcileReportsTheLossOfInterruptedDrainsUnlessClusterAPIContinuesThem
 		p.settle()
 		for _, name := range []string{"a", "b"} {
 			blocked := p.edit(name, func(m *clusterv1.Machine) {
-				state := scaledown.ShutdownOf(m)
+				state := shutdown.PoolRecordOf(m)
 				state.Attempt.Message = "Pod team/" + name + ": cannot evict pod"
 				state.SetOn(&m.ObjectMeta)
 			})
@@ -201,7 +201,7 @@ func TestReconcileReportsAnInterruptedDrainByItsMachineIfTheControlPlaneIsUnread
 		p.g.Expect(p.Client.Delete(t.Context(), controlPlaneOf("office"))).To(Succeed())
 		p.settle()
 		p.g.Expect(p.Client.Delete(t.Context(), p.edit("a", func(m *clusterv1.Machine) {
-			state := scaledown.ShutdownOf(m)
+			state := shutdown.PoolRecordOf(m)
 			state.Attempt.Message = "Pod team/db: cannot evict pod"
 			state.SetOn(&m.ObjectMeta)
 			conditions.Set(m, metav1.Condition{Type: clusterv1.MachineDeletingCondition, Status: metav1.ConditionTrue, Reason: step})
@@ -246,7 +246,7 @@ func TestReconcileGivesARunningDrainTheTimeoutOfAnOverride(t *testing.T) {
 	p := newClosedPool(t, NewFixture(3).MD, unchanged)
 	timeout := func() time.Duration {
 		p.settle()
-		return scaledown.ShutdownOf(p.edit("a", unchanged)).DrainLimit.Timeout.Duration
+		return shutdown.PoolRecordOf(p.edit("a", unchanged)).DrainLimit.Timeout.Duration
 	}
 	p.g.Expect(timeout()).To(BeZero())
 

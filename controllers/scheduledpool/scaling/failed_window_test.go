@@ -29,9 +29,9 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -87,9 +87,9 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 		o := f.Observe()
 		return o.Failure(decide.Next(o, Noon), m.DeletionTimestamp.Add(d))
 	}
-	g.Expect(shutdown.BlockedDrain(f.MD, scaledAway(f))).To(BeNil())
+	g.Expect(handover.BlockedDrain(f.MD, scaledAway(f))).To(BeNil())
 	m.Status.Conditions[0].Message = "Pod jobs/build: cannot evict pod"
-	conditions.Set(f.MD, *shutdown.BlockedDrain(f.MD, scaledAway(f)))
+	conditions.Set(f.MD, *handover.BlockedDrain(f.MD, scaledAway(f)))
 
 	m.Status.Conditions[0].Reason = clusterv1.MachineDeletingWaitingForInfrastructureDeletionReason
 	m.Status.Deletion.WaitForNodeVolumeDetachStartTime.Time = m.DeletionTimestamp.Add(time.Minute)
@@ -152,7 +152,7 @@ func TestFailureJudgesATimedOutDrainWhenTheHostIsDeleted(t *testing.T) {
 			annotationsAfterUpdate(t, f.Observe())
 			for _, s := range row.states {
 				SetDeleting(m, s.step, s.ago)
-				counted := scaledown.ShutdownOf(m)
+				counted := shutdown.PoolRecordOf(m)
 				counted.Pods = s.pods
 				counted.SetOn(&m.ObjectMeta)
 				m.ResourceVersion = ""

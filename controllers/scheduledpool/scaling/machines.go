@@ -17,7 +17,6 @@ limitations under the License.
 package scaling
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,25 +24,13 @@ import (
 	"slices"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// quickDeletion is how long a Machine may terminate without a drain before its drain limit is recorded on it. Most
-// Machines without Pods are gone by then, and need no write.
-const quickDeletion = 10 * time.Second
 
 // updateMachines writes the stages of a shutdown to the pool's Machines, and ends overdue drains and waits
 // for volumes.
@@ -81,69 +68,6 @@ func (r *Reconciler) updateMachines(ctx context.Context, o *decide.Observed, d d
 	}
 	failures := slices.DeleteFunc(errs, isStale)
 	return ctrl.Result{RequeueAfter: requeue.After(now, deadlines...)}, errors.Join(failures...)
-}
-
-// limitDeletion records the drain limit on a Machine that the schedule removed, and ends an overdue step of its
-// deletion. It returns when to check the Machine again.
-func (r *Reconciler) limitDeletion(ctx context.Context, o *decide.Observed, d decide.Step, m *clusterv1.Machine, now time.Time) (time.Time, error) {
-	limit := o.DrainLimit(d, m)
-	stage, deadline := limit.Policy().At(shutdown.Progress{Machine: m}, now)
-	if d.IsPaused() { // Ending a drain would delete its remaining Pods. The limit is empty during a pause, and is not recorded.
-		return deadline, nil
-	}
-
-	// Terminating means that no drain or wait for volumes is running. Most such Machines are gone soon, and need no write.
-	slowFrom := m.DeletionTimestamp.Add(quickDeletion)
-	if stage == shutdown.Terminating && now.Before(slowFrom) {
-		return slowFrom, nil
-	}
-
-	desired := metav1.ObjectMeta{Annotations: maps.Clone(m.Annotations)}
-	removalOf(m, limit, now).SetOn(&desired)
-
-	var reason, message string
-	switch stage {
-	case shutdown.DrainOverdue:
-		shutdown.SkipDrain(&desired, ownership.FieldManager)
-		reason = v1alpha1.DrainTimedOutEvent
-		message = "nodeDrainTimeout expired for Machine " + m.Name + ", so its remaining Pods stop with the host, unless they finish during the wait for volumes"
-	case shutdown.VolumesOverdue:
-		shutdown.SkipVolumeWait(&desired, ownership.FieldManager)
-		reason = pool.VolumeDetachTimedOutEvent
-		message = fmt.Sprintf("Machine %s is deleted although its volumes did not detach within %s. To wait longer, set deletion.nodeVolumeDetachTimeoutSeconds for the pool",
-			m.Name, limit.Policy().VolumeTimeout(m))
-	default: // Nothing is overdue, so only the limit is recorded.
-		return deadline, r.annotate(ctx, m, desired.Annotations)
-	}
-
-	if maps.Equal(desired.Annotations, m.Annotations) { // An earlier reconcile has ended the step.
-		return time.Time{}, nil
-	}
-	if err := r.confirmInputs(ctx, o); err != nil {
-		return time.Time{}, err
-	}
-	if err := r.annotate(ctx, m, desired.Annotations); err != nil {
-		return time.Time{}, err
-	}
-
-	r.Recorder.Event(o.Pool.Object, corev1.EventTypeWarning, reason, message+". "+conditions.GetMessage(m, clusterv1.MachineDeletingCondition))
-	return time.Time{}, nil
-}
-
-// removalOf returns the annotation for a Machine that the schedule removed. It keeps the report about a drain that has
-// timed out, because Cluster API overwrites that.
-func removalOf(m *clusterv1.Machine, limit scaledown.DrainLimit, now time.Time) scaledown.Shutdown {
-	removal := scaledown.ShutdownOf(m)
-	if removal.TimedOut == "" {
-		removal = scaledown.Shutdown{Stage: scaledown.Removing}
-		remains := limit.RemainsOf(m, now)
-		if remains.Pods { // The drain timed out before it had evicted all Pods.
-			removal.TimedOut = cmp.Or(status.Message(remains.Report), "none") // An empty text would mean that it has not timed out.
-		}
-	}
-
-	removal.DrainLimit = &limit
-	return removal
 }
 
 // annotate replaces the annotations of a Machine if they differ. It returns errStale if the Machine has changed.

@@ -35,7 +35,6 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
@@ -68,7 +67,7 @@ func TestUpdateMachinesSkipsOnlyTheOverdueStep(t *testing.T) {
 			result, err := r.updateMachines(t.Context(), o, f.Step())
 
 			g.Expect(errors.Join(err, r.Client.Get(t.Context(), client.ObjectKeyFromObject(m), m))).To(Succeed())
-			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, scaledown.ShutdownAnnotation)))
+			g.Expect(slices.Collect(maps.Keys(m.Annotations))).To(ConsistOf(append(row.skips, shutdown.PoolAnnotation)))
 			g.Expect(events.Events).To(HaveLen(len(row.skips)))
 			g.Expect(result.RequeueAfter > 0).To(Equal(row.skips == nil))
 		})

@@ -32,7 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/risks"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/requeue"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -58,7 +58,7 @@ func (r *Reconciler) report(ctx context.Context, o *decide.Observed, d decide.St
 	logRequestChange(ctx, o, d, scheduled)
 	_, statusErr := r.writeConditions(ctx, o, map[string]*metav1.Condition{
 		pool.ReplicasScheduledCondition: scheduled, pool.ScheduleAtRiskCondition: risk, pool.RolloutInterruptedCondition: rollout.condition,
-		pool.WindowFailedCondition: o.Failure(d, realNow), v1alpha1.DrainBlockedCondition: shutdown.BlockedDrain(o.Pool, o.Current.ScaledAway(o.Machines)),
+		pool.WindowFailedCondition: o.Failure(d, realNow), v1alpha1.DrainBlockedCondition: handover.BlockedDrain(o.Pool, o.Current.ScaledAway(o.Machines)),
 	})
 	return result, errors.Join(rolloutErr, err, statusErr)
 }

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/report"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -55,7 +55,7 @@ func (r *Reconciler) findLeftNodes(ctx context.Context, seen report.Observation)
 		r.nodeIndexes.Forget(cluster)
 	}
 
-	clusterAPI := closing.ClusterAPI{Client: r.Client, APIReader: r.Closer.APIReader}
+	clusterAPI := handover.ClusterAPI{Client: r.Client, APIReader: r.Closer.APIReader}
 	if err := seen.FindNodesWithoutMachine(ctx, r.Client, r.indexOf, clusterAPI.IsKnownToDrain); err != nil {
 		return nil, err
 	}

@@ -26,8 +26,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/property"
@@ -43,17 +43,17 @@ func TestDecodedAnnotationsCanBeEncodedAgain(t *testing.T) {
 		g := NewWithT(t)
 		md := &clusterv1.MachineDeployment{}
 		md.Annotations = map[string]string{
-			pool.TaintsAnnotation:        property.JSON[pool.Taints](t, "a"),
-			pool.LastStartsAnnotation:    property.JSON[[]v1alpha1.MachineStart](t),
-			scaledown.ShutdownAnnotation: property.JSON[scaledown.Shutdown](t, v1alpha1.NoticeTaintPrefix),
-			clusterv1.PausedAnnotation:   `{"origin":"kubectl 5spot pause","since":` + property.JSON[time.Time](t) + "}",
+			pool.TaintsAnnotation:      property.JSON[pool.Taints](t, "a"),
+			pool.LastStartsAnnotation:  property.JSON[[]v1alpha1.MachineStart](t),
+			shutdown.PoolAnnotation:    property.JSON[shutdown.PoolRecord](t, v1alpha1.NoticeTaintPrefix),
+			clusterv1.PausedAnnotation: `{"origin":"kubectl 5spot pause","since":` + property.JSON[time.Time](t) + "}",
 		}
 
 		// After an error, these return an empty value.
 		ofPool, _ := pool.Of(md).Taints()
 		applied, _ := taints.DecodeRecord(property.JSON[[]v1alpha1.NodeTaint](t, "NoSchedule"))
 
-		for _, decoded := range []any{ofPool, applied, pool.Of(md).LastStarts(), scaledown.ShutdownOf(md), pause.Of(md)} {
+		for _, decoded := range []any{ofPool, applied, pool.Of(md).LastStarts(), shutdown.PoolRecordOf(md), pause.Of(md)} {
 			g.Expect(codec.Encode(decoded)).NotTo(BeEmpty(), "%+v", decoded)
 		}
 	})

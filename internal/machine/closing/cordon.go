@@ -25,6 +25,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -32,12 +33,8 @@ import (
 const cordonPatience = time.Minute
 
 // NeedsCordon reports whether the manager evicts the Pods of a Machine whose drain has started.
-func (c ClusterAPI) NeedsCordon(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
-	return !SkipsOf(machine, v1alpha1.EmergencyReclaimEvent).Pods && c.WhoDrains(ctx, removalOf(cluster, machine)) == ByManager
-}
-
-func removalOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) Removal {
-	return Removal{Cluster: cluster, Machines: []clusterv1.Machine{*machine}, HasPreDrainHook: hasPreDrainHook(machine)}
+func NeedsCordon(ctx context.Context, c handover.ClusterAPI, cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
+	return !SkipsOf(machine, v1alpha1.EmergencyReclaimEvent).Pods && c.WhoDrains(ctx, handover.RemovalOf(cluster, machine)) == handover.ByManager
 }
 
 // awaitsCordon reports whether an attempt would be too early, because the cached Node has only just been found uncordoned.

@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -112,7 +113,7 @@ func (n *night) newManager() *Drainer {
 		},
 	})
 	nodes := workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(n.cluster), remote)
-	return &Drainer{ClusterAPI: ClusterAPI{Client: n.server, APIReader: n.server}, Nodes: nodes}
+	return &Drainer{ClusterAPI: handover.ClusterAPI{Client: n.server, APIReader: n.server}, Nodes: nodes}
 }
 
 func (n *night) signal(ctx context.Context, p client.Object) error {

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package closing drains the Node of a Machine and waits for its volumes, before the Machine is deleted. Unlike Cluster API's
-// drain of a terminating Machine, this one can be cancelled when a window opens. [ClusterAPI.WhoDrains] has the exceptions.
+// drain of a terminating Machine, this one can be cancelled when a window opens. [handover.ClusterAPI.WhoDrains] has the exceptions.
 //
 // A deletion hook would be no alternative: it also follows the deletion, and blocks it if no manager runs.
 //
@@ -51,6 +51,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
@@ -69,7 +70,7 @@ type Drainer struct {
 	// Nodes limits how many workers each workload cluster can occupy.
 	Nodes *workload.Nodes
 	// ClusterAPI also lists the MachineDrainRules.
-	ClusterAPI
+	handover.ClusterAPI
 
 	reads   SharedReads
 	rounds  memo.Expiring[drainKey, *round]
@@ -180,12 +181,12 @@ type DrainRequest struct {
 // Drain evicts the Pods that are next in the drain order from a cordoned Node, and checks the volumes. Only an
 // attempt ends a drain, so Pods are evicted even if the manager was down until the timeout.
 func (d *Drainer) Drain(ctx context.Context, r DrainRequest) DrainReport {
-	removal := removalOf(r.Cluster, r.Machine)
+	removal := handover.RemovalOf(r.Cluster, r.Machine)
 	leftToClusterAPI := DrainReport{IsOver: true, IsLeftToClusterAPI: true, Progress: shutdown.DrainOf(r.Machine)}
 	switch d.WhoDrains(ctx, removal) {
-	case ByClusterAPI:
+	case handover.ByClusterAPI:
 		return leftToClusterAPI
-	case AfterNodeLookup:
+	case handover.AfterNodeLookup:
 		obstacle := "Cluster API has not found the Node yet, and would skip the pre-drain hook and the drain: check the connection to Cluster " + r.Cluster.Name
 		return r.judge(findings{DrainReport: DrainReport{Obstacle: obstacle, RetryAfter: PollInterval}})
 	}
@@ -210,7 +211,7 @@ func (d *Drainer) Drain(ctx context.Context, r DrainRequest) DrainReport {
 	shutOutSince := memory.noteAccess(d.isShutOut(r.Cluster, result), r.Now)
 	endsWithoutDrain := report.IsOver && result.Failed() && report.Progress.Stop.Deadline.IsZero()
 	removal.IsCutOff = isCutOff(r.Cluster, shutOutSince, r.Now, endsWithoutDrain)
-	if removal.IsCutOff && d.WhoDrains(ctx, removal) == ByClusterAPI {
+	if removal.IsCutOff && d.WhoDrains(ctx, removal) == handover.ByClusterAPI {
 		leftToClusterAPI.Handover = describeHandover(r.Machine, report.Obstacle)
 		return leftToClusterAPI
 	}

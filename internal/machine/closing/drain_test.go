@@ -42,6 +42,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -127,7 +128,7 @@ func (f *fixture) drainer(objects ...client.Object) *Drainer {
 				return f.evictionErr
 			},
 		}).Build()
-	return &Drainer{ClusterAPI: ClusterAPI{Client: c, APIReader: c}, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
+	return &Drainer{ClusterAPI: handover.ClusterAPI{Client: c, APIReader: c}, Nodes: workloadtest.Connect(&workload.Nodes{}, client.ObjectKeyFromObject(f.cluster), c)}
 }
 
 // request has no timeouts.

@@ -126,37 +126,3 @@ func (d Drain) Loss(t Timeouts, m *clusterv1.Machine, r Remains, running []strin
 	}
 	return LossOf(t, m, r, sets.List(sets.New(d.Stop.GivenUp...).Insert(running...)))
 }
-
-// Timeouts limit a drain. In the manager's, any Pod keeps the Machine until Pods expires. Afterwards, volumes and a Node
-// that cannot be checked keep it until Volumes expires, and the remaining Pods for [TimeToStop]. Zero means no limit.
-type Timeouts struct {
-	Pods, Volumes time.Duration
-}
-
-// Deadline returns the end of the wait that a drain has reached, or zero if it has no limit.
-func (t Timeouts) Deadline(progress Drain) time.Time {
-	switch {
-	case !progress.Stop.Deadline.IsZero():
-		return progress.Stop.Deadline
-	case !progress.Ended.IsZero():
-		return Deadline(progress.Ended, t.Volumes)
-	default:
-		return Deadline(progress.Started, t.Pods)
-	}
-}
-
-// LatestEnd returns the time by which a drain that starts at the given time is over, or zero if it has no limit.
-func (t Timeouts) LatestEnd(start time.Time, hasVolumes bool) time.Time {
-	if t.Pods == 0 || hasVolumes && t.Volumes == 0 {
-		return time.Time{}
-	}
-
-	end := start.Add(t.Pods)
-	if hasVolumes {
-		end = end.Add(t.Volumes)
-	}
-	if !SkipsWait(t.Pods) {
-		end = end.Add(TimeToStop)
-	}
-	return end
-}

@@ -27,7 +27,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -63,10 +62,10 @@ func TestStatusGivesTheRemedyWithTheFirstRefusalOfADrainWithoutATimeout(t *testi
 	} {
 		f := newFixture(t)
 		f.startDrains()
-		scaledown.Shutdown{
-			Stage:      scaledown.Draining,
-			DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: row.timeout}},
-			Attempt:    scaledown.Attempt{IsRefused: row.isRefused, Message: "Pod team/db"},
+		shutdown.PoolRecord{
+			Stage:      shutdown.Draining,
+			DrainLimit: &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: row.timeout}},
+			Attempt:    shutdown.Attempt{IsRefused: row.isRefused, Message: "Pod team/db"},
 		}.SetOn(&f.machines[0].ObjectMeta)
 		f.g.Expect(f.update()).To(And(HavePrefix("True/ScalingDown"), row.want), name)
 	}
@@ -89,7 +88,7 @@ func TestStatusDoesNotCountANodeThatIsBeingDrainedForAMissingOne(t *testing.T) {
 	f.sp.Spec.Outside.Replicas = new(int32(1))
 	f.startDrains()
 	f.md.Annotations[sizing.RecordAnnotation] = "1 since " + evening.Format(time.RFC3339)
-	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: 2 * time.Hour}}}.SetOn(&f.machines[0].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: 2 * time.Hour}}}.SetOn(&f.machines[0].ObjectMeta)
 	f.machines[1].Status.Conditions = nil
 	f.update()
 	f.now = f.now.Add(time.Hour)
@@ -99,11 +98,11 @@ func TestStatusDoesNotCountANodeThatIsBeingDrainedForAMissingOne(t *testing.T) {
 func TestVerdictNamesTheBlockedDrainFromTheFirstRefusal(t *testing.T) {
 	f := newFixture(t)
 	f.startDrains()
-	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{Message: "Pod team/web is stopping"}}.SetOn(&f.machines[0].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, Attempt: shutdown.Attempt{Message: "Pod team/web is stopping"}}.SetOn(&f.machines[0].ObjectMeta)
 	f.update()
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Reason).To(Equal(v1alpha1.PoolScalingDownReason))
 
-	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, Attempt: shutdown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
 	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(
 		HaveField("Severity", v1alpha1.SeverityProgressing),
@@ -125,7 +124,7 @@ func TestStatusGivesTheRemedyAtOnceIfClusterAPIsDrainIsBlockedWithoutATimeout(t 
 func TestStatusNamesAMachineThatAUserHasRemovedDuringTheManagersDrain(t *testing.T) {
 	f := newFixture(t)
 	f.startDrains()
-	scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&f.machines[1].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining}.SetOn(&f.machines[1].ObjectMeta)
 	f.blockDrain(f.machines[0])
 	f.update()
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(MatchRegexp("Cluster API is draining a deleted Machine.*office-0.*default/db"))
@@ -134,8 +133,8 @@ func TestStatusNamesAMachineThatAUserHasRemovedDuringTheManagersDrain(t *testing
 func TestStatusGivesTheTimeAtWhichADrainTimesOut(t *testing.T) {
 	f := newFixture(t)
 	f.startDrains()
-	limit := &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
-	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: limit, Attempt: scaledown.Attempt{IsRefused: true}}.SetOn(&f.machines[0].ObjectMeta)
+	limit := &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
+	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: limit, Attempt: shutdown.Attempt{IsRefused: true}}.SetOn(&f.machines[0].ObjectMeta)
 	shutdown.Drain{Started: evening}.SetOn(&f.machines[0].ObjectMeta)
 	f.update()
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict.Message).To(ContainSubstring("Machine office-0 (times out %s)", evening.Add(time.Hour).UTC().Format(time.RFC3339)))
@@ -161,7 +160,7 @@ func TestVerdictNamesAKeptHostAndItsNextBlockedDrain(t *testing.T) {
 		HaveField("Severity", v1alpha1.SeverityWarning), HaveField("Reason", v1alpha1.HostKeptReason), HaveField("Message", ContainSubstring("team/yesterday"))))
 
 	f.startDrains()
-	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, Attempt: shutdown.Attempt{IsRefused: true, Message: "Pod team/db"}}.SetOn(&f.machines[1].ObjectMeta)
 	f.update()
 	f.g.Expect(f.sp.Status.PoolStatuses[0].Verdict).To(And(HaveField("Reason", v1alpha1.HostKeptReason), HaveField("Message", ContainSubstring("team/db"))))
 }

@@ -31,7 +31,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -74,7 +73,7 @@ func TestReadyCondition(t *testing.T) {
 		{"a hibernated pool is waking up", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 5) }, "False/ScalingUp: .*2 of 5", false},
 		{"the pool's own size is 0", func(f *fixture) { f.sp.Spec.Inside = nil; f.apply("awake", 0); f.setReadyMachines(0) }, "True/AtDesiredSize", false},
 		{"a closing taint cannot be removed", func(f *fixture) {
-			scaledown.Shutdown{Stage: scaledown.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
+			shutdown.PoolRecord{Stage: shutdown.Reopening, Problem: "rejected"}.SetOn(&f.machines[0].ObjectMeta)
 		}, "False/ScalingUp: .*shutdown taints .* office-0: rejected", false},
 		{"a preflight check fails", func(f *fixture) {
 			f.setReadyMachines(0)
@@ -165,7 +164,7 @@ func TestStatusReportsABlockedDrainOfTheManagerAfterItsDeadline(t *testing.T) {
 	f.apply("0", *f.md.Spec.Replicas)
 	f.md.Annotations[sizing.SchedulesAnnotation] = `{"schedules":[{"name":"office"}],"managerDrains":true}`
 	f.md.Annotations[sizing.GracePeriodAnnotation] = fmt.Sprintf("%d since %s", *f.md.Spec.Replicas, evening.UTC().Format(time.RFC3339))
-	scaledown.Shutdown{Stage: scaledown.Draining, Attempt: scaledown.Attempt{Message: "Pod default/db: cannot evict pod"}}.SetOn(&f.machines[0].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, Attempt: shutdown.Attempt{Message: "Pod default/db: cannot evict pod"}}.SetOn(&f.machines[0].ObjectMeta)
 	shutdown.Drain{Started: f.now}.SetOn(&f.machines[0].ObjectMeta)
 	f.g.Expect(f.update()).To(HavePrefix("True/ScalingDown"))
 

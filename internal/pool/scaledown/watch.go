@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -39,11 +40,11 @@ func MachineChanged() predicate.Predicate {
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before := e.ObjectOld.(*clusterv1.Machine)
 			after := e.ObjectNew.(*clusterv1.Machine)
-			stage, _ := shutdown.Policy{}.At(shutdown.Progress{Machine: after}, time.Time{})
+			stage, _ := handover.WaitOf(shutdown.Policy{}, after, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
-			state := ShutdownOf(after)
-			awaitsJudgment := capi.IsDrainBlocked(before) || state.TimedOut != "" || state.Stage == Draining
-			hasDeadline := isShuttingDown(after) && stage != shutdown.Terminating
+			state := shutdown.PoolRecordOf(after)
+			awaitsJudgment := capi.IsDrainBlocked(before) || state.TimedOut != "" || state.Stage == shutdown.Draining
+			hasDeadline := isShuttingDown(after) && stage != handover.Other
 			markChanged := metav1.HasAnnotation(before.ObjectMeta, clusterv1.DeleteMachineAnnotation) != metav1.HasAnnotation(after.ObjectMeta, clusterv1.DeleteMachineAnnotation)
 			return markChanged || nodeLookupEnded || awaitsJudgment || hasDeadline
 		},
@@ -51,5 +52,5 @@ func MachineChanged() predicate.Predicate {
 }
 
 func isShuttingDown(machine client.Object) bool {
-	return !machine.GetDeletionTimestamp().IsZero() || metav1.HasAnnotation(machine.(*clusterv1.Machine).ObjectMeta, ShutdownAnnotation)
+	return !machine.GetDeletionTimestamp().IsZero() || metav1.HasAnnotation(machine.(*clusterv1.Machine).ObjectMeta, shutdown.PoolAnnotation)
 }

@@ -77,11 +77,11 @@ type Decision struct {
 	Unscheduled bool
 	// Removals holds the coming scale-downs whose shutdown notice has begun, earliest first. It is empty while
 	// [Decision.KeepsNotices] is true.
-	Removals []Removal
+	Removals []ScaleDownNotice
 
 	in Input
 	// removalsAtMaximum is like Removals for a pool that the autoscaler has grown to its maximum.
-	removalsAtMaximum []Removal
+	removalsAtMaximum []ScaleDownNotice
 	nextNotice        time.Time
 }
 

@@ -24,7 +24,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
@@ -48,7 +48,7 @@ func (d Decision) ReplicasAfterDrain() int32 {
 }
 
 // PendingDrainLimit is like [State.DrainLimit] for a drain that precedes the running scale-down.
-func (d Decision) PendingDrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
+func (d Decision) PendingDrainLimit(recorded *shutdown.DrainLimit) shutdown.DrainLimit {
 	remaining := d.Remaining()
 	if d.IsDraining() {
 		remaining = d.ReplicasAfterDrain()
@@ -58,7 +58,7 @@ func (d Decision) PendingDrainLimit(recorded *scaledown.DrainLimit) scaledown.Dr
 
 // WithRequestedTimeout returns the limit with the nodeDrainTimeout of an override, if one of the schedules has such an
 // override. It takes precedence over the timeouts of all schedules.
-func (d Decision) WithRequestedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
+func (d Decision) WithRequestedTimeout(limit shutdown.DrainLimit) shutdown.DrainLimit {
 	var requested time.Duration
 	for _, s := range d.in.Sources {
 		requested = max(requested, s.requestedDrainTimeout)
@@ -71,7 +71,7 @@ func (d Decision) WithRequestedTimeout(limit scaledown.DrainLimit) scaledown.Dra
 // drainLimitFor returns the limit for a scale-down to the given replicas: the longest timeout of any schedule. There is no
 // limit if a schedule that had asked for the removed replicas sets none. A scale-down to zero is the exception, because
 // the API requires a timeout for it.
-func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
+func (s State) drainLimitFor(remaining int32) shutdown.DrainLimit {
 	// Gone has the schedules that were just deleted or disabled. A hibernation schedule is superseded by one with both sizes.
 	all := lists.Filter(slices.Concat(s.seen.Schedules, s.seen.Gone), func(one seenSchedule) bool { return !one.Superseded })
 	hasTimeout := func(one seenSchedule) bool { return one.DrainTimeout != nil }
@@ -88,7 +88,7 @@ func (s State) drainLimitFor(remaining int32) scaledown.DrainLimit {
 }
 
 // longestDrain returns a limit that names the schedules, with the longest of their timeouts.
-func longestDrain(schedules []seenSchedule) (limit scaledown.DrainLimit) {
+func longestDrain(schedules []seenSchedule) (limit shutdown.DrainLimit) {
 	for i, one := range schedules {
 		if i == 0 { // The initial zero would mean no limit, and outlast every timeout.
 			limit.Timeout.Duration = one.drainTimeout()
@@ -100,17 +100,17 @@ func longestDrain(schedules []seenSchedule) (limit scaledown.DrainLimit) {
 }
 
 // DrainLimitOf returns the limit for one of the Machines from [State.ScaledAway].
-func (s State) DrainLimitOf(m *clusterv1.Machine) scaledown.DrainLimit {
-	return s.DrainLimit(scaledown.ShutdownOf(m).DrainLimit)
+func (s State) DrainLimitOf(m *clusterv1.Machine) shutdown.DrainLimit {
+	return s.DrainLimit(shutdown.PoolRecordOf(m).DrainLimit)
 }
 
 // DrainLimit returns the limit for a removed Machine, given the one that is recorded on it, which may be nil. A Machine
 // keeps the limit of the scale-down that removed it. If that has none, a later scale-down to zero sets one.
-func (s State) DrainLimit(recorded *scaledown.DrainLimit) scaledown.DrainLimit {
+func (s State) DrainLimit(recorded *shutdown.DrainLimit) shutdown.DrainLimit {
 	return s.keptOrLatest(recorded, s.latestDrainLimit(), s.IsScaledToZero())
 }
 
-func (s State) keptOrLatest(recorded *scaledown.DrainLimit, latest scaledown.DrainLimit, removesAll bool) scaledown.DrainLimit {
+func (s State) keptOrLatest(recorded *shutdown.DrainLimit, latest shutdown.DrainLimit, removesAll bool) shutdown.DrainLimit {
 	if recorded == nil {
 		return latest
 	}
@@ -123,7 +123,7 @@ func (s State) keptOrLatest(recorded *scaledown.DrainLimit, latest scaledown.Dra
 }
 
 // latestDrainLimit returns the limit of the pool's latest scale-down.
-func (s State) latestDrainLimit() scaledown.DrainLimit {
+func (s State) latestDrainLimit() shutdown.DrainLimit {
 	if s.seen.Drain == nil { // An earlier release lowered the replicas.
 		return s.drainLimitFor(ptr.Deref(s.ScaleDown, ScaleDown{}).Remaining)
 	}
@@ -132,7 +132,7 @@ func (s State) latestDrainLimit() scaledown.DrainLimit {
 
 // withEditedTimeout updates a recorded limit to the timeouts that its schedules have now, so that an edit reaches a
 // running drain. [seen.withSchedules] stores a longer timeout at once, and a shorter one when the edit has settled.
-func (s State) withEditedTimeout(limit scaledown.DrainLimit) scaledown.DrainLimit {
+func (s State) withEditedTimeout(limit shutdown.DrainLimit) shutdown.DrainLimit {
 	current := longestDrain(lists.Filter(s.seen.Schedules, func(one seenSchedule) bool {
 		return !one.Superseded && slices.Contains(limit.Schedules, one.Name)
 	}))

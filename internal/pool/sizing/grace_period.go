@@ -171,7 +171,7 @@ func (in Input) withMaximumRestored() State {
 	return s
 }
 
-// GraceStarts returns the starts of the running grace periods in the format of scaledown.Shutdown.Since, earliest first.
+// GraceStarts returns the starts of the running grace periods in the format of shutdown.PoolRecord.Since, earliest first.
 func (s State) GraceStarts() []string {
 	return lists.Map(s.runningPeriods(), func(period surplus) string { return period.Start.UTC().Format(time.RFC3339) })
 }

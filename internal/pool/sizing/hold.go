@@ -163,7 +163,7 @@ func heldDuringNotice(d Decision) State {
 	continues := before.hasNoticeHold(d.in.Now)
 	removals := slices.Concat(d.Removals, d.removalsAtMaximum)
 	if continues && d.KeepsNotices() {
-		removals = []Removal{before.hold.removal()}
+		removals = []ScaleDownNotice{before.hold.removal()}
 	}
 	if len(removals) == 0 || !s.Size().Bounds {
 		return s
@@ -175,7 +175,7 @@ func heldDuringNotice(d Decision) State {
 		return s
 	}
 
-	last := slices.MinFunc(removals, func(a, b Removal) int { return cmp.Compare(a.Remaining, b.Remaining) })
+	last := slices.MinFunc(removals, func(a, b ScaleDownNotice) int { return cmp.Compare(a.Remaining, b.Remaining) })
 	upper := max(s.Replicas, s.Size().Min, last.Remaining, 1)
 	if wakesFrom(d, last.Remaining) {
 		s.hold = hold{HeldAt: upper, Max: s.Size().Max, Until: metav1.NewTime(last.Drain), Lifted: true, annotation: NoticeAnnotation}
@@ -199,11 +199,11 @@ func wakesFrom(d Decision, replicas int32) bool {
 }
 
 // removal returns a removal that continues the hold.
-func (h hold) removal() Removal {
+func (h hold) removal() ScaleDownNotice {
 	if h.Minimum != nil {
-		return Removal{Drain: h.Until.Time}
+		return ScaleDownNotice{Drain: h.Until.Time}
 	}
-	return Removal{Drain: h.Until.Time, Remaining: h.HeldAt}
+	return ScaleDownNotice{Drain: h.Until.Time, Remaining: h.HeldAt}
 }
 
 // DescribeOpeningHold returns a sentence about the hold for starting Nodes, or "" if there is none.

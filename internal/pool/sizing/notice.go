@@ -27,8 +27,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
-// Removal is a coming scale-down whose shutdown notice has begun.
-type Removal struct {
+// ScaleDownNotice is a coming scale-down whose shutdown notice has begun.
+type ScaleDownNotice struct {
 	// Drain is the end of its grace period, and Remaining the number of replicas afterwards.
 	Drain     time.Time
 	Remaining int32
@@ -68,7 +68,7 @@ func withNotices(d Decision) Decision {
 
 // findRemovals returns the removals for a pool with the given replicas, earliest first, and when the next taint
 // is due. It repeats the decision for future times, so that the notice and the scale-down cannot disagree.
-func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice time.Time) {
+func findRemovals(d Decision, replicas int32) (removals []ScaleDownNotice, nextNotice time.Time) {
 	notices := d.Target.Notices()
 	nextDecision := cmp.Or(d.Until(), d.in.Now)
 	in := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}
@@ -84,7 +84,7 @@ func findRemovals(d Decision, replicas int32) (removals []Removal, nextNotice ti
 			keys, next := notices.At(in.Now, d.in.Now)
 			nextNotice = instants.Earliest(nextNotice, next)
 			if len(keys) > 0 {
-				removals = append(removals, Removal{Drain: in.Now, Remaining: replicas, Notices: keys})
+				removals = append(removals, ScaleDownNotice{Drain: in.Now, Remaining: replicas, Notices: keys})
 			}
 		}
 		in = nextInput(then)

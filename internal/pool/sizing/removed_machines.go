@@ -23,6 +23,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
@@ -32,7 +33,7 @@ import (
 // are the ones that are deleted first. Machines that were already terminating for another cause are excluded by name.
 // A scale-down to zero excludes none, because no Node will come for their Pods.
 //
-// Later scaling makes that count too low, so it only serves until a Machine has its own [scaledown.DrainLimit].
+// Later scaling makes that count too low, so it only serves until a Machine has its own [shutdown.DrainLimit].
 
 // creationLag is how long Cluster API may still create Machines for the replicas from before a scale-down.
 const creationLag = 5 * time.Second
@@ -80,7 +81,7 @@ func (s State) ScaledAway(machines []clusterv1.Machine) []*clusterv1.Machine {
 		m := &machines[i]
 		terminating := !m.DeletionTimestamp.IsZero()
 		switch {
-		case terminating && scaledown.ShutdownOf(m).DrainLimit != nil:
+		case terminating && shutdown.PoolRecordOf(m).DrainLimit != nil:
 			recorded = append(recorded, m)
 		case s.existedAtScaleDown(m):
 			unassigned++

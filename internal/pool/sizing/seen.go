@@ -26,7 +26,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 )
 
@@ -58,7 +57,7 @@ type seen struct {
 	// ManagerDrains holds [Input.ManagerDrains] for the readers that do not decide who drains.
 	ManagerDrains bool `json:"managerDrains,omitempty"`
 	// Drain applies to the Machines of [State.ScaleDown], until it is recorded on each of them.
-	Drain *scaledown.DrainLimit `json:"drain,omitempty"`
+	Drain *shutdown.DrainLimit `json:"drain,omitempty"`
 }
 
 func (s seen) exists() bool { return len(s.Schedules) > 0 || s.Settling.inProgress() }

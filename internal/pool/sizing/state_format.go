@@ -26,7 +26,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // The previous release reads these formats after a rollback, so they must not change.
@@ -128,7 +128,7 @@ func parseSeen(s *State, text string) seen {
 	}
 
 	timeout := longestPolicy(stored.Schedules).orLonger(stored.Removed).drainTimeout()
-	stored.Drain = &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
+	stored.Drain = &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
 	return stored.seen
 }
 

@@ -36,8 +36,8 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -198,7 +198,7 @@ func waitForBlockedDrain(name string) {
 	GinkgoHelper()
 	Eventually(func(g Gomega) bool {
 		machine := expectations.Get(ctx, env.Client, machineNamed(name))(g)
-		if capi.IsDrainBlocked(machine) || scaledown.ShutdownOf(machine).Attempt.IsRefused {
+		if capi.IsDrainBlocked(machine) || shutdown.PoolRecordOf(machine).Attempt.IsRefused {
 			return true
 		}
 		sm := &v1alpha1.ScheduledMachine{ObjectMeta: machineNamed(name).ObjectMeta}

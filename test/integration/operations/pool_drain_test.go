@@ -30,7 +30,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
@@ -59,7 +58,7 @@ func changeVersionDuringPoolDrain(name, from, to string) {
 	By("changing the version to " + to)
 	stopManager()
 	expectations.Edit(ctx, env.Client, machine(Default), func(m *clusterv1.Machine) { // The next answer is then that of the new manager.
-		m.Annotations[scaledown.ShutdownAnnotation] = strings.Replace(m.Annotations[scaledown.ShutdownAnnotation], `"refused":true`, `"refused":false`, 1)
+		m.Annotations[shutdown.PoolAnnotation] = strings.Replace(m.Annotations[shutdown.PoolAnnotation], `"refused":true`, `"refused":false`, 1)
 	})
 	runManager(to)
 	waitForBlockedDrain(names[0])

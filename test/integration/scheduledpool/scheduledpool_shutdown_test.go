@@ -29,8 +29,8 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
@@ -68,7 +68,7 @@ var _ = Describe("Scale-down by a ScheduledPool", func() {
 		Eventually(nodesLater(md)).Should(ConsistOf(busy))
 		becomes(md, outOfWindow)
 		Expect(taintsOf(busy)(Default)).To(BeEmpty())
-		Eventually(pool.Of(md).Machines).WithArguments(ctx, env.Client).Should(HaveEach(HaveField("Annotations", Not(HaveKey(scaledown.ShutdownAnnotation)))))
+		Eventually(pool.Of(md).Machines).WithArguments(ctx, env.Client).Should(HaveEach(HaveField("Annotations", Not(HaveKey(shutdown.PoolAnnotation)))))
 	})
 
 	It("gives notice to the least busy Node, withdraws it for an extension, and removes that Node", expectations.MainPath, func() {

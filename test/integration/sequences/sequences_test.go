@@ -39,8 +39,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
@@ -163,7 +163,7 @@ func fireTimers(md *clusterv1.MachineDeployment, step int) {
 	machines, err := pool.Of(md).Machines(ctx, env.Client)
 	Expect(err).NotTo(HaveOccurred())
 	for _, m := range machines {
-		if scaledown.ShutdownOf(&m).Stage != "" {
+		if shutdown.PoolRecordOf(&m).Stage != "" {
 			Expect(client.IgnoreNotFound(env.Client.Patch(ctx, &m, touch))).To(Succeed())
 		}
 	}

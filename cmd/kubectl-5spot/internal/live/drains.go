@@ -29,8 +29,8 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/parallel"
 )
@@ -93,8 +93,8 @@ func drainsToReach(replicas int32, machines []clusterv1.Machine, scaledAway []*c
 	var chosen, others []Drain
 	for i := range machines {
 		m := &machines[i]
-		stage := scaledown.ShutdownOf(m).Stage
-		if !m.DeletionTimestamp.IsZero() || stage == scaledown.Draining || stage == scaledown.Removing {
+		stage := shutdown.PoolRecordOf(m).Stage
+		if !m.DeletionTimestamp.IsZero() || stage == shutdown.Draining || stage == shutdown.Removing {
 			isOfOthers := !m.DeletionTimestamp.IsZero() && replicas > 0 && !slices.Contains(scaledAway, m)
 			chosen = append(chosen, Drain{Machine: m, IsOfOthers: isOfOthers})
 		} else {

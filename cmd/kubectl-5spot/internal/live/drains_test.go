@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/listing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
@@ -64,7 +64,7 @@ func TestDrainsNamesOnlyThePodsForWhichADrainWaits(t *testing.T) {
 func TestDrainsToReachAddsCandidatesOnlyIfTooManyMachinesRemain(t *testing.T) {
 	machines := []clusterv1.Machine{{}, {}, {}, {}}
 	machines[0].DeletionTimestamp = new(metav1.Now())
-	scaledown.Shutdown{Stage: scaledown.Draining}.SetOn(&machines[1].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining}.SetOn(&machines[1].ObjectMeta)
 
 	for replicas, want := range map[int32][]bool{2: {false, false}, 1: {false, false, true, true}, 0: {false, false, false, false}} {
 		var isCandidate []bool

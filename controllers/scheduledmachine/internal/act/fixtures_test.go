@@ -32,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
@@ -46,7 +47,7 @@ func newActor(cached client.Client, live client.Reader) *Actor {
 		DeletePredecessorNodes: func(context.Context, *v1alpha1.ScheduledMachine) error { return nil },
 		RecordInitialTaints:    func(context.Context, *v1alpha1.ScheduledMachine, *clusterv1.Cluster, *clusterv1.Machine) {},
 
-		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &closing.Drainer{Nodes: nodes, ClusterAPI: closing.ClusterAPI{Client: cached, APIReader: live}}},
+		Observer: &observe.Observer{Objects: providers.Client{Client: cached, APIReader: live}, Drainer: &closing.Drainer{Nodes: nodes, ClusterAPI: handover.ClusterAPI{Client: cached, APIReader: live}}},
 		Client:   cached, Recorder: &record.FakeRecorder{}, Clock: clocktesting.NewFakePassiveClock(Noon),
 		StoreFailure: func(_ context.Context, s state.Snapshot, _ *v1alpha1.FailedWindow) state.Snapshot { return s },
 	}

@@ -122,7 +122,7 @@ func unblockDeletion(s state.Snapshot, m *clusterv1.Machine, owned *fieldpath.Se
 	}
 
 	// A changed annotation makes Cluster API reconcile the Machine, and notice the timeout.
-	stage := state.DeletionStageOf(m)
+	stage := state.DeletionProgressOf(m)
 	hasTimedOut := !stage.WakeAt.IsZero() && !stage.WakeAt.After(s.RealNow)
 	if hasTimedOut {
 		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, stage.Reason)

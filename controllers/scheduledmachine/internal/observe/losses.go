@@ -28,6 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -38,7 +39,7 @@ const lossTTL = 7 * 24 * time.Hour
 // the ScheduledMachine. The zero value is ready to use, and safe for concurrent use.
 type Losses struct {
 	// unjudged holds what a watch has seen, until the next reconcile.
-	unjudged memo.Expiring[types.UID, *state.HostDeletion]
+	unjudged memo.Expiring[types.UID, *handover.HostDeletion]
 	// judgedUntil keeps a shutdown from being judged twice.
 	judgedUntil memo.Expiring[types.UID, time.Time]
 	// failures holds the result, until that failed window ends.
@@ -46,7 +47,7 @@ type Losses struct {
 }
 
 // Note keeps the deletion of a host that a watch has seen.
-func (l *Losses) Note(owner types.UID, deletion *state.HostDeletion) {
+func (l *Losses) Note(owner types.UID, deletion *handover.HostDeletion) {
 	_, isKnown := l.unjudged.Get(owner)
 	if !isKnown { // Later updates of the Machine no longer name its Pods and volumes.
 		l.unjudged.Set(owner, deletion, lossTTL)
@@ -75,7 +76,7 @@ func (o *Observer) Shutdown(ctx context.Context, s state.Snapshot) shutdown.Loss
 	if wasWatched {
 		o.Losses.unjudged.Delete(sm.UID)
 	} else {
-		deletion = state.HostDeletionOf(s.Machine, s.Machine, s.RealNow)
+		deletion = handover.HostDeletionOf(s.Machine, s.Machine, s.RealNow)
 	}
 
 	failed := decide.LossOfShutdown(s, deletion).Failure

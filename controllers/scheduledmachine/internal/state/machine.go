@@ -47,8 +47,8 @@ func LacksRequiredVersion(machine *clusterv1.Machine) bool {
 	return machine.Spec.Version == "" && providers.RequiresMachineVersion(providers.KindsOf(machine).Bootstrap)
 }
 
-// DeletionStage describes the step of a Machine's deletion that Cluster API or the manager is working on.
-type DeletionStage struct {
+// DeletionProgress describes the step of a Machine's deletion that Cluster API or the manager is working on.
+type DeletionProgress struct {
 	// Reason is the reason of the Machine's Deleting condition.
 	Reason      string
 	Description string
@@ -66,15 +66,15 @@ type DeletionStage struct {
 // of other clusters.
 const clockSkewMargin, wakeJitter = 5 * time.Second, 30 * time.Second
 
-// DeletionStageOf derives the current deletion stage from a Machine's status. The times in the result are
+// DeletionProgressOf derives the current deletion stage from a Machine's status. The times in the result are
 // based on the clock of the Cluster API manager.
-func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
+func DeletionProgressOf(machine *clusterv1.Machine) DeletionProgress {
 	if annotations.HasPaused(machine) {
-		return DeletionStage{Description: "the Machine is paused; remove the annotation " + clusterv1.PausedAnnotation + " to continue"}
+		return DeletionProgress{Description: "the Machine is paused; remove the annotation " + clusterv1.PausedAnnotation + " to continue"}
 	}
 
 	deletion := ptr.Deref(machine.Status.Deletion, clusterv1.MachineDeletionStatus{})
-	s := DeletionStage{Reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
+	s := DeletionProgress{Reason: conditions.GetReason(machine, clusterv1.MachineDeletingCondition)}
 	setTimeout := func(since metav1.Time, seconds *int32) {
 		s.Started = since.Time
 		if !since.IsZero() && ptr.Deref(seconds, 0) > 0 {
@@ -110,7 +110,7 @@ func DeletionStageOf(machine *clusterv1.Machine) DeletionStage {
 	return s
 }
 
-func (s DeletionStage) String() string {
+func (s DeletionProgress) String() string {
 	started, timesOut := s.Started.UTC().Format(time.RFC3339), s.TimesOut.UTC().Format(time.RFC3339)
 	switch {
 	case s.Started.IsZero():

@@ -35,7 +35,7 @@ func TestDeletionStageSpreadsWakeUpsOverTheJitter(t *testing.T) {
 	thirds := map[int]bool{}
 	for range 100 {
 		machine.UID += "a"
-		stage := state.DeletionStageOf(machine)
+		stage := state.DeletionProgressOf(machine)
 		thirds[int((stage.WakeAt.Sub(stage.TimesOut)-clockSkewMargin)*3/wakeJitter)] = true
 	}
 	g.Expect(thirds).To(Equal(map[int]bool{0: true, 1: true, 2: true}))

@@ -24,7 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // countPatience is how long a drain waits for the counts of a Cluster that neither answers nor fails.
@@ -38,8 +38,8 @@ func (m Member) isUncounted() bool { return m.rank(forTaints) == uncounted }
 func (m Member) awaitsCount() bool { return m.isUncounted() && m.Problem == "" }
 
 // countRequest returns the stage that asks for the Pods on the Node.
-func (m Member) countRequest(now time.Time) scaledown.Shutdown {
-	return scaledown.Shutdown{Stage: scaledown.Counting, Since: m.Since, Asked: now.UTC().Truncate(time.Second)}
+func (m Member) countRequest(now time.Time) shutdown.PoolRecord {
+	return shutdown.PoolRecord{Stage: shutdown.Counting, Since: m.Since, Asked: now.UTC().Truncate(time.Second)}
 }
 
 // podsDecide reports whether the Pods on their Nodes decide which of the sorted Machines stay.

@@ -23,7 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
@@ -36,7 +36,7 @@ type count struct {
 
 func reportCounts(f *Fixture, counts ...count) {
 	for i, c := range counts {
-		state := scaledown.ShutdownOf(&f.Machines[i])
+		state := shutdown.PoolRecordOf(&f.Machines[i])
 		state.Effect, state.Problem = c.effect, c.problem
 		if c.problem == "" {
 			state.Pods = &c.pods

@@ -26,9 +26,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -40,7 +40,7 @@ type Step struct {
 	// Cause explains a change of size. The controller completes it for the Event and the log.
 	Cause string
 	// Shutdowns has an entry for each Machine that takes part in shutdownNotice, shutdownWhenIdle or the manager's drain, by name.
-	Shutdowns map[string]scaledown.Shutdown
+	Shutdowns map[string]shutdown.PoolRecord
 	// NewDrains names the Machines in the stage Draining that need a new request.
 	NewDrains []string
 	// NoticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
@@ -57,7 +57,7 @@ func Next(o *Observed, realNow time.Time) Step {
 	d := Step{Decision: o.Scheduled, Shutdowns: o.pendingRemovals()}
 	if d.Waiting && d.GracePeriod != nil { // The grace period may continue when the schedules have settled.
 		for _, m := range o.Members() {
-			d.Shutdowns[m.Machine.Name] = m.Shutdown
+			d.Shutdowns[m.Machine.Name] = m.PoolRecord
 		}
 	}
 

@@ -32,7 +32,6 @@ import (
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -46,16 +45,16 @@ func poolDrainedByManager(outside int32) *Fixture {
 }
 
 // reportAttempt stores the result of a drain on Machine i, as the controller in ../nodes does.
-func reportAttempt(f *Fixture, i int, attempt scaledown.Attempt) {
-	state := scaledown.ShutdownOf(&f.Machines[i])
+func reportAttempt(f *Fixture, i int, attempt shutdown.Attempt) {
+	state := shutdown.PoolRecordOf(&f.Machines[i])
 	state.Attempt = attempt
 	state.Attempt.Request = shutdown.DrainOf(&f.Machines[i]).Started
 	state.SetOn(&f.Machines[i].ObjectMeta)
 }
 
 var (
-	drained = scaledown.Attempt{IsOver: true}
-	refused = scaledown.Attempt{IsRefused: true, Message: "Pod team/db: cannot evict pod"}
+	drained = shutdown.Attempt{IsOver: true}
+	refused = shutdown.Attempt{IsRefused: true, Message: "Pod team/db: cannot evict pod"}
 )
 
 func TestPoolShrinksByEachMachineThatTheManagerHasDrained(t *testing.T) {
@@ -63,7 +62,7 @@ func TestPoolShrinksByEachMachineThatTheManagerHasDrained(t *testing.T) {
 	f.Protected = []string{"a"}
 	g.Expect(f.Settle()).To(Equal("3 b:Draining c:Draining"))
 
-	reportAttempt(f, 1, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	reportAttempt(f, 1, shutdown.Attempt{Message: "Pod team/db: cannot evict pod"})
 	reportAttempt(f, 2, drained)
 	f.Step()
 	g.Expect(f.String()).To(Equal("3 b:Draining c:Removing"), "the mark precedes the scale-down")
@@ -128,9 +127,9 @@ func TestEditedTimeoutReachesTheManagersDrainAndItsLossFailsTheWindow(t *testing
 	f.Settle()
 	f.Sources[0].DrainTimeout = new(time.Minute)
 	f.Settle()
-	g.Expect(scaledown.ShutdownOf(&f.Machines[0]).DrainLimit).To(HaveField("Timeout.Duration", time.Minute))
+	g.Expect(shutdown.PoolRecordOf(&f.Machines[0]).DrainLimit).To(HaveField("Timeout.Duration", time.Minute))
 
-	reportAttempt(f, 0, scaledown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: "Still running (1): team/db"})
+	reportAttempt(f, 0, shutdown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: "Still running (1): team/db"})
 	f.Step()
 	o := f.Observe()
 	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(HaveField("Reason", v1alpha1.DrainTimedOutReason), HaveField("Message", ContainSubstring("team/db"))))
@@ -140,8 +139,8 @@ func TestScaleDownExplainsOnlyTheDrainsThatTheManagerHasFailedToPerform(t *testi
 	f := poolDrainedByManager(0)
 	f.Settle()
 	reportAttempt(f, 0, drained)
-	reportAttempt(f, 1, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
-	reportAttempt(f, 2, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true, Message: "no access"})
+	reportAttempt(f, 1, shutdown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
+	reportAttempt(f, 2, shutdown.Attempt{IsOver: true, IsLeftToClusterAPI: true, Message: "no access"})
 	f.Step()
 
 	o := f.Observe()
@@ -151,11 +150,11 @@ func TestScaleDownExplainsOnlyTheDrainsThatTheManagerHasFailedToPerform(t *testi
 func TestFailureNamesEachMachineThatLosesPods(t *testing.T) {
 	g, f := NewWithT(t), poolDrainedByManager(0)
 	f.Settle()
-	reportAttempt(f, 0, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	reportAttempt(f, 0, shutdown.Attempt{Message: "Pod team/db: cannot evict pod"})
 	lose := func(indexes ...int) string {
 		for _, i := range indexes {
 			report := "The drain of Machine " + f.Machines[i].Name + " timed out. " + strings.Repeat("team/db, ", 200)
-			reportAttempt(f, i, scaledown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: report})
+			reportAttempt(f, i, shutdown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason, Message: report})
 		}
 		f.Step()
 
@@ -176,10 +175,10 @@ func TestFailureNamesEachMachineThatLosesPods(t *testing.T) {
 
 func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.T) {
 	for name, row := range map[string]struct {
-		attempt scaledown.Attempt
+		attempt shutdown.Attempt
 		want    OmegaMatcher
 	}{
-		"a Pod remains": {scaledown.Attempt{Message: "Pod team/db: cannot evict pod"}, HaveField("Message", MatchRegexp("^Machine a was deleted during its drain.* team/db"))},
+		"a Pod remains": {shutdown.Attempt{Message: "Pod team/db: cannot evict pod"}, HaveField("Message", MatchRegexp("^Machine a was deleted during its drain.* team/db"))},
 		"it is drained": {drained, BeNil()},
 	} {
 		f := poolDrainedByManager(2)
@@ -262,7 +261,7 @@ func TestClusterAPISkipsItsDrainOnlyAfterThatOfTheManager(t *testing.T) {
 
 	reportAttempt(f, 0, drained)
 	reportAttempt(f, 1, drained)
-	reportAttempt(f, 2, scaledown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
+	reportAttempt(f, 2, shutdown.Attempt{IsOver: true, IsLeftToClusterAPI: true})
 	f.Step()
 	g.Expect(f.String()).To(Equal("3 a:Removing b:Removing c:Removing"))
 	g.Expect(skipsOf(0)).To(HaveExactElements(shutdown.AfterOwnDrain, shutdown.AfterOwnDrain))
@@ -282,6 +281,6 @@ func TestPoolShrinksOnceForAllNodesThatAreEmptyAtTheirFirstAttempt(t *testing.T)
 	g.Expect(f.Settle()).To(Equal("3 a:Removing b:Draining c:Draining"))
 	reportAttempt(f, 1, drained)
 	g.Expect(f.Settle()).To(Equal("3 a:Removing b:Removing c:Draining"))
-	reportAttempt(f, 2, scaledown.Attempt{Message: "Pod team/db: cannot evict pod"})
+	reportAttempt(f, 2, shutdown.Attempt{Message: "Pod team/db: cannot evict pod"})
 	g.Expect(f.Step().Replicas).To(BeEquivalentTo(1))
 }

@@ -19,7 +19,7 @@ package decide
 import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // reviewDrain discards the request or the answer of a draining Machine if it no longer counts.
@@ -29,26 +29,26 @@ func (o *Observed) reviewDrain(m *Member) {
 
 	node, _ := o.CachedNode(m.Attempt.CordonedNode) // An unknown Node has no cordon.
 	if m.needsRequest || m.Attempt.IsOver && !m.Attempt.Ends(request, node) {
-		m.Attempt = scaledown.Attempt{}
+		m.Attempt = shutdown.Attempt{}
 	}
 }
 
 // isDrained is valid after [Observed.reviewDrain].
-func (m Member) isDrained() bool { return m.Stage == scaledown.Draining && m.Attempt.IsOver }
+func (m Member) isDrained() bool { return m.Stage == shutdown.Draining && m.Attempt.IsOver }
 
 func (m Member) awaitsFirstAttempt() bool { return m.Attempt.IsZero() && m.Problem == "" }
 
 // isDrainedEarly reports whether the Node is being drained because it was idle. A refusal shows that it no longer is.
 func (m Member) isDrainedEarly() bool {
-	return m.Stage == scaledown.Draining && m.IsEarly && !m.Attempt.IsRefused
+	return m.Stage == shutdown.Draining && m.IsEarly && !m.Attempt.IsRefused
 }
 
 // drainStage returns the stage that starts or continues the drain of a Machine. It belongs to the latest grace period, so
 // that it outlasts an earlier one whose replicas are gone. An answer stays unless the timeout has changed.
-func drainStage(d Step, m Member, isEarly bool) scaledown.Shutdown {
+func drainStage(d Step, m Member, isEarly bool) shutdown.PoolRecord {
 	starts := d.GraceStarts()
-	next := scaledown.Shutdown{Stage: scaledown.Draining, Since: starts[len(starts)-1], IsEarly: isEarly, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
-	if m.Stage == scaledown.Draining && equality.Semantic.DeepEqual(next.DrainLimit, m.DrainLimit) {
+	next := shutdown.PoolRecord{Stage: shutdown.Draining, Since: starts[len(starts)-1], IsEarly: isEarly, DrainLimit: new(d.PendingDrainLimit(m.DrainLimit))}
+	if m.Stage == shutdown.Draining && equality.Semantic.DeepEqual(next.DrainLimit, m.DrainLimit) {
 		next.Attempt = m.Attempt
 	}
 	return next

@@ -29,16 +29,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 func TestLongerGracePeriodCancelsADrainWhateverItHasReached(t *testing.T) {
-	timedOut := scaledown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason}
+	timedOut := shutdown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason}
 	for _, whenIdle := range []bool{false, true} {
-		for _, attempt := range []scaledown.Attempt{refused, {Message: "Pod team/web is stopping"}, timedOut} {
+		for _, attempt := range []shutdown.Attempt{refused, {Message: "Pod team/web is stopping"}, timedOut} {
 			g, f := NewWithT(t), ClosingPool(0)
 			f.DrainsSucceed, f.Sources[0].WhenIdle = false, whenIdle
 			f.Sources[0].State.Until = Noon.Add(12 * time.Hour)
@@ -62,7 +61,7 @@ func TestDrainOfAnIdleNodeIsDueUntilAnEvictionIsRefused(t *testing.T) {
 	f.Settle()
 	countPods(f, 0, 1, 1)
 	f.Settle()
-	reportAttempt(f, 0, scaledown.Attempt{Message: "a volume is attached"})
+	reportAttempt(f, 0, shutdown.Attempt{Message: "a volume is attached"})
 	g.Expect(f.Step().WantsDrainOf("a")).To(BeTrue())
 	reportAttempt(f, 0, refused)
 	g.Expect(f.Settle()).To(Equal("3 a:Closing b:Closing c:Closing"))
@@ -83,7 +82,7 @@ func TestEachClosingRequestsItsOwnDrain(t *testing.T) {
 		f.Transition(schedule.Off)
 		g.Expect(f.Settle()).To(Equal("3 a:Draining"), name)
 		g.Expect(shutdown.DrainOf(&f.Machines[0]).Started).To(Equal(f.Now), name)
-		g.Expect(scaledown.ShutdownOf(&f.Machines[0]).Attempt).To(BeZero(), name)
+		g.Expect(shutdown.PoolRecordOf(&f.Machines[0]).Attempt).To(BeZero(), name)
 	}
 }
 
@@ -123,7 +122,7 @@ func TestAnswerCountsOnlyForItsRequestAndWhileTheNodeHasItsCordon(t *testing.T) 
 		g, f := NewWithT(t), poolDrainedByManager(2)
 		f.Cordoned = []string{"a"}
 		f.Settle()
-		reportAttempt(f, 0, scaledown.Attempt{IsOver: true, CordonedNode: "a"})
+		reportAttempt(f, 0, shutdown.Attempt{IsOver: true, CordonedNode: "a"})
 		f.Step()
 		g.Expect(f.String()).To(Equal("3 a:Removing"))
 
@@ -137,7 +136,7 @@ func TestClusterAPIRepeatsADrainThatItTakesOverIfTheNodeHasLostItsCordon(t *test
 	g, f := NewWithT(t), poolDrainedByManager(2)
 	f.Cordoned = []string{"a"}
 	f.Settle()
-	reportAttempt(f, 0, scaledown.Attempt{IsOver: true, CordonedNode: "a"})
+	reportAttempt(f, 0, shutdown.Attempt{IsOver: true, CordonedNode: "a"})
 	f.Step()
 
 	f.Cordoned, f.ClusterAPIDrains = nil, true
@@ -148,7 +147,7 @@ func TestClusterAPIRepeatsADrainThatItTakesOverIfTheNodeHasLostItsCordon(t *test
 func TestLossEventsHaveEachReasonAndTheLongMessage(t *testing.T) {
 	f := poolDrainedByManager(2)
 	f.Settle()
-	reportAttempt(f, 0, scaledown.Attempt{
+	reportAttempt(f, 0, shutdown.Attempt{
 		IsOver: true, LossReason: v1alpha1.VolumeDetachTimedOutReason, OtherLossReasons: []string{v1alpha1.DrainTimedOutReason}, Message: "short", EventMessage: "long",
 	})
 	f.Step()

@@ -29,9 +29,9 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -91,7 +91,7 @@ func (o *Observed) machinesWithLosses(d Step, realNow time.Time) (names []string
 
 	for _, m := range o.Current.ScaledAway(o.Machines) {
 		limit := o.DrainLimit(d, m)
-		failed := windowFailed(limit.Policy().Judge(m, limit.RemainsOf(m, realNow)).Failure)
+		failed := windowFailed(handover.Judge(limit.Policy(), m, handover.RemainsInPool(limit, m, realNow)).Failure)
 		if failed != nil && !o.hasEnded(failed) {
 			names = append(names, m.Name)
 		}
@@ -185,7 +185,7 @@ func (o *Observed) findFailure(d Step, stored *metav1.Condition, realNow time.Ti
 	}
 
 	ownTimeout := shutdown.OwnDrainTimeout(o.Pool.MachineSpec())
-	at, message := shutdown.UnseenTimeout(o.Pool, removed, ownTimeout, realNow)
+	at, message := handover.UnseenTimeout(o.Pool, removed, ownTimeout, realNow)
 	if at.IsZero() {
 		return nil
 	}
@@ -200,9 +200,9 @@ func (o *Observed) InterruptedDrains() (interrupted []Member) {
 			continue
 		}
 
-		state := scaledown.ShutdownOf(m)
-		if state.Stage == scaledown.Draining && !state.Attempt.IsOver && state.Attempt.Message != "" {
-			interrupted = append(interrupted, Member{Machine: m, Shutdown: state})
+		state := shutdown.PoolRecordOf(m)
+		if state.Stage == shutdown.Draining && !state.Attempt.IsOver && state.Attempt.Message != "" {
+			interrupted = append(interrupted, Member{Machine: m, PoolRecord: state})
 		}
 	}
 	return interrupted
@@ -224,13 +224,13 @@ func (o *Observed) judgeShutdowns(d Step, removed []*clusterv1.Machine, realNow 
 	var lostPods, pending *metav1.Condition
 	for _, m := range removed {
 		limit := o.DrainLimit(d, m)
-		remains := limit.RemainsOf(m, realNow)
+		remains := handover.RemainsInPool(limit, m, realNow)
 		waits := remains.WaitsEndedAt.IsZero()
 		remains.WaitsEndedAt = cmp.Or(remains.WaitsEndedAt, realNow)
-		failed := windowFailed(limit.Policy().Judge(m, remains).Failure)
+		failed := windowFailed(handover.Judge(limit.Policy(), m, remains).Failure)
 		switch {
 		case failed == nil || o.hasEnded(failed):
-			hasEvidence = hasEvidence || scaledown.ShutdownOf(m).OutlivedItsPods()
+			hasEvidence = hasEvidence || shutdown.PoolRecordOf(m).OutlivedItsPods()
 		case waits:
 			failed.Status = metav1.ConditionUnknown
 			pending = failed
@@ -307,5 +307,5 @@ func (o *Observed) removedBy(d Step) []Member {
 	if d.Replicas >= o.Current.Replicas {
 		return nil
 	}
-	return slices.DeleteFunc(o.Members(), func(m Member) bool { return m.Stage != scaledown.Removing })
+	return slices.DeleteFunc(o.Members(), func(m Member) bool { return m.Stage != shutdown.Removing })
 }

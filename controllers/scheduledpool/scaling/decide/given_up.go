@@ -22,13 +22,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // The Pods that a drain deletes after its timeout are lost before their Machine is removed, and even if it then stays.
 
-func isBeingRemoved(stage scaledown.Stage) bool {
-	return stage == scaledown.Draining || stage == scaledown.Removing
+func isBeingRemoved(stage shutdown.Stage) bool {
+	return stage == shutdown.Draining || stage == shutdown.Removing
 }
 
 func (m Member) hasGivenUpPods() bool {

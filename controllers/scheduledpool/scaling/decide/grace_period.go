@@ -23,7 +23,7 @@ import (
 
 	"sigs.k8s.io/cluster-api/util/annotations"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
@@ -84,7 +84,7 @@ func (o *Observed) whyIdleMachinesStay(d Step, members []Member) string {
 
 // hasDrainedAllNodes reports whether the pool is ready to go to zero, so that Cluster API cannot choose a wrong Machine.
 func hasDrainedAllNodes(d Step, members []Member) bool {
-	mayBeBusy := func(m Member) bool { return m.Stage != scaledown.Removing && !m.isDrained() }
+	mayBeBusy := func(m Member) bool { return m.Stage != shutdown.Removing && !m.isDrained() }
 	return d.IsDraining() && d.ReplicasAfterDrain() == 0 && !slices.ContainsFunc(members, mayBeBusy)
 }
 
@@ -97,14 +97,14 @@ func (o *Observed) membersInGracePeriod(starts []string) []Member {
 	pending := o.pendingRemovals()
 	for i := range members {
 		m := &members[i]
-		m.isStoredAsRemoving = m.Stage == scaledown.Removing
+		m.isStoredAsRemoving = m.Stage == shutdown.Removing
 		if _, isLeaving := pending[m.Machine.Name]; m.isStoredAsRemoving && !isLeaving && o.ManagerDrains {
-			m.Stage = scaledown.Draining
+			m.Stage = shutdown.Draining
 		}
-		if m.Stage == scaledown.Draining && m.Since < starts[0] { // The drain belongs to an earlier closing.
-			m.Stage, m.Attempt = scaledown.Closing, scaledown.Attempt{} // It keeps its rank.
+		if m.Stage == shutdown.Draining && m.Since < starts[0] { // The drain belongs to an earlier closing.
+			m.Stage, m.Attempt = shutdown.WaitingForIdle, shutdown.Attempt{} // It keeps its rank.
 		}
-		if m.Stage == scaledown.Draining {
+		if m.Stage == shutdown.Draining {
 			o.reviewDrain(m)
 		}
 		if slices.Contains(starts, m.Since) {

@@ -28,7 +28,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -37,7 +37,7 @@ import (
 // countPods stores counts[i] on Machine i as the number of Pods on its Node, as the controller in ../nodes does.
 func countPods(f *Fixture, counts ...int32) {
 	for i, count := range counts {
-		state := scaledown.ShutdownOf(&f.Machines[i])
+		state := shutdown.PoolRecordOf(&f.Machines[i])
 		state.Pods, state.Example = &count, "team/job"
 		state.SetOn(&f.Machines[i].ObjectMeta)
 	}
@@ -62,7 +62,7 @@ func TestGracePeriodHoldsTheSizeUntilItsEnd(t *testing.T) {
 func TestPauseOfThePoolItselfReopensItsNodesAndKeepsItsSize(t *testing.T) {
 	g, f := NewWithT(t), ClosingPool(0).WithBounds("1", "5")
 	f.Settle()
-	g.Expect(scaledown.ShutdownOf(&f.Machines[0]).Stage).To(Equal(scaledown.Closing))
+	g.Expect(shutdown.PoolRecordOf(&f.Machines[0]).Stage).To(Equal(shutdown.WaitingForIdle))
 	pause.Set(f.MD, pause.Record{By: "anna"})
 	f.Now = Noon.Add(2 * time.Hour)
 	g.Expect(f.Settle()).To(Equal("3 in 3-5 a:Reopening b:Reopening c:Reopening"))
@@ -194,7 +194,7 @@ func TestIdleShutdownIsCancelledWithoutRemovingTheMarksOfUsers(t *testing.T) {
 func TestIdleShutdownTreatsAMachineThatCannotBeCountedAsBusy(t *testing.T) {
 	for problem, cause := range map[string]func(*metav1.ObjectMeta){
 		"the Machine is paused": func(m *metav1.ObjectMeta) { m.Annotations[clusterv1.PausedAnnotation] = "" },
-		"forbidden":             scaledown.Shutdown{Stage: scaledown.Counting, Since: Noon.Format(time.RFC3339), Problem: "forbidden"}.SetOn,
+		"forbidden":             shutdown.PoolRecord{Stage: shutdown.Counting, Since: Noon.Format(time.RFC3339), Problem: "forbidden"}.SetOn,
 	} {
 		g, f := NewWithT(t), ClosingPool(1)
 		f.Settle()
@@ -211,7 +211,7 @@ func TestProtectedNodeIsChosenLast(t *testing.T) {
 		f := ClosingPool(int32(outside))
 		f.Settle()
 		countPods(f, 1, 5, 5)
-		state := scaledown.ShutdownOf(&f.Machines[0])
+		state := shutdown.PoolRecordOf(&f.Machines[0])
 		state.Protected = true
 		state.SetOn(&f.Machines[0].ObjectMeta)
 		NewWithT(t).Expect(f.Settle()).To(Equal(want))

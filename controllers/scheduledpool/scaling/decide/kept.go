@@ -25,7 +25,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // updateKept marks a Machine whose overdue drain a window cancels, and removes that mark once a later closing has succeeded
@@ -35,8 +34,8 @@ func (o *Observed) updateKept(d Step, m *clusterv1.Machine, desired *metav1.Obje
 		return
 	}
 
-	state := scaledown.ShutdownOf(m)
-	isCancelled := state.Stage == scaledown.Draining && !isBeingRemoved(d.Shutdowns[m.Name].Stage)
+	state := shutdown.PoolRecordOf(m)
+	isCancelled := state.Stage == shutdown.Draining && !isBeingRemoved(d.Shutdowns[m.Name].Stage)
 	isWanted := o.IsScheduled() && d.Excess() == 0 // Otherwise, a user has ended the drain.
 	switch {
 	case isCancelled && isWanted && isOverdue(m, state, realNow):
@@ -47,9 +46,9 @@ func (o *Observed) updateKept(d Step, m *clusterv1.Machine, desired *metav1.Obje
 }
 
 // isOverdue reports whether a drain has waited as long as it takes for the status to report HostNotDeleted.
-func isOverdue(m *clusterv1.Machine, state scaledown.Shutdown, realNow time.Time) bool {
+func isOverdue(m *clusterv1.Machine, state shutdown.PoolRecord, realNow time.Time) bool {
 	started := shutdown.DrainOf(m).Started
-	allowed := scaledown.DeletionTimeout(ptr.Deref(state.DrainLimit, scaledown.DrainLimit{}), m) + outcome.ProgressDeadline
+	allowed := shutdown.DeletionTimeout(ptr.Deref(state.DrainLimit, shutdown.DrainLimit{}), m) + outcome.ProgressDeadline
 	return !started.IsZero() && !state.Attempt.IsOver && state.Attempt.Message != "" && realNow.Sub(started) >= allowed
 }
 

@@ -25,7 +25,6 @@ import (
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -33,7 +32,7 @@ func TestWindowMarksAMachineAsKeptOnlyIfItsDrainWasOverdue(t *testing.T) {
 	for lasted, isKept := range map[time.Duration]bool{time.Minute: false, 5 * time.Hour: true} {
 		g, f := NewWithT(t), poolDrainedByManager(2)
 		f.Settle()
-		reportAttempt(f, 0, scaledown.Attempt{IsRefused: true, Message: "Pod team/db"})
+		reportAttempt(f, 0, shutdown.Attempt{IsRefused: true, Message: "Pod team/db"})
 		f.Now = f.Now.Add(lasted)
 		f.Transition(schedule.On)
 		g.Expect(f.Settle()).NotTo(ContainSubstring("Draining"))

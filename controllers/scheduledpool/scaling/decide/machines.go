@@ -27,13 +27,12 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 )
 
 // DrainLimit returns no limit during a pause. Cluster API still enforces the Machine's own timeout then.
-func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) scaledown.DrainLimit {
+func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) shutdown.DrainLimit {
 	if d.IsPaused() {
-		return scaledown.DrainLimit{}
+		return shutdown.DrainLimit{}
 	}
 	return d.WithRequestedTimeout(o.Current.DrainLimitOf(m))
 }
@@ -41,14 +40,14 @@ func (o *Observed) DrainLimit(d Step, m *clusterv1.Machine) scaledown.DrainLimit
 // StartsDrain reports whether a step asks for the first evictions on any Node.
 func (o *Observed) StartsDrain(d Step) bool {
 	return slices.ContainsFunc(o.Members(), func(m Member) bool {
-		return m.Stage != scaledown.Draining && d.Shutdowns[m.Machine.Name].Stage == scaledown.Draining
+		return m.Stage != shutdown.Draining && d.Shutdowns[m.Machine.Name].Stage == shutdown.Draining
 	})
 }
 
 // WantsDrainOf reports whether the drain that is requested for a Machine is still due.
 func (d Step) WantsDrainOf(machine string) bool {
 	isCertain := d.Obstacle == nil && !d.Waiting
-	return isCertain && d.Shutdowns[machine].Stage == scaledown.Draining && !slices.Contains(d.NewDrains, machine)
+	return isCertain && d.Shutdowns[machine].Stage == shutdown.Draining && !slices.Contains(d.NewDrains, machine)
 }
 
 // AnnotationsOf returns the annotations that a step gives a Machine. If the step has no stage for it, they cancel any shutdown.
@@ -64,10 +63,10 @@ func (o *Observed) AnnotationsOf(d Step, m *clusterv1.Machine, realNow time.Time
 
 // setShutdown moves a Machine to another stage, which discards its Pod count. Without a stage, a Machine that took part in
 // a shutdown is reopened. It changes the delete-machine annotation only if this controller set it.
-func setShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
-	current := scaledown.ShutdownOf(machine)
-	if desired.Stage == "" && current.Stage != "" {
-		desired.Stage = scaledown.Reopening
+func setShutdown(machine *metav1.ObjectMeta, desired shutdown.PoolRecord) {
+	current := shutdown.PoolRecordOf(machine)
+	if desired.Stage == shutdown.Running && current.Stage != shutdown.Running {
+		desired.Stage = shutdown.Reopening
 	}
 
 	keepsStage := desired.Stage == current.Stage && desired.Since == current.Since && desired.IsEarly == current.IsEarly
@@ -77,14 +76,14 @@ func setShutdown(machine *metav1.ObjectMeta, desired scaledown.Shutdown) {
 		desired.SetOn(machine)
 	}
 
-	isDrained := desired.Stage == scaledown.Removing && desired.Attempt.IsOver && !desired.Attempt.IsLeftToClusterAPI
+	isDrained := desired.Stage == shutdown.Removing && desired.Attempt.IsOver && !desired.Attempt.IsLeftToClusterAPI
 	shutdown.SetSkipsAfterOwnDrain(machine, isDrained)
 
 	markedBy, isMarked := machine.Annotations[clusterv1.DeleteMachineAnnotation]
 	switch {
-	case desired.Stage == scaledown.Removing && !isMarked:
+	case desired.Stage == shutdown.Removing && !isMarked:
 		metav1.SetMetaDataAnnotation(machine, clusterv1.DeleteMachineAnnotation, ownership.FieldManager)
-	case desired.Stage != scaledown.Removing && markedBy == ownership.FieldManager:
+	case desired.Stage != shutdown.Removing && markedBy == ownership.FieldManager:
 		delete(machine.Annotations, clusterv1.DeleteMachineAnnotation)
 	}
 }

@@ -23,7 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // A MachineSet deletes the Machines with the delete-machine annotation first, in the order of their names. It does not
@@ -46,7 +46,7 @@ func compareMarked(a, b Member) int {
 // firstUndrainedMark returns the first marked Machine that is not drained, or "". Cluster API would delete it in place of
 // any drained Machine with a later name. Marked members must be sorted by name.
 func firstUndrainedMark(members []Member) string {
-	i := slices.IndexFunc(members, func(m Member) bool { return m.isMarked() && m.Stage != scaledown.Removing && !m.isDrained() })
+	i := slices.IndexFunc(members, func(m Member) bool { return m.isMarked() && m.Stage != shutdown.Removing && !m.isDrained() })
 	if i < 0 {
 		return ""
 	}

@@ -23,14 +23,14 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
 // withNotices gives the shutdown notice to the Machines that the coming scale-downs remove. A Machine keeps its notice
 // during its drain, and all keep theirs while the drains cannot start.
 func (o *Observed) withNotices(d Step) Step {
-	isDraining := func(m Member) bool { return d.Shutdowns[m.Machine.Name].Stage == scaledown.Draining }
+	isDraining := func(m Member) bool { return d.Shutdowns[m.Machine.Name].Stage == shutdown.Draining }
 	members := o.Members()
 	awaitsDrains := !d.CountDeadline.IsZero() || d.IsDraining() && !slices.ContainsFunc(members, isDraining)
 	keepsAll := d.KeepsNotices() || awaitsDrains
@@ -49,17 +49,17 @@ func (o *Observed) withNotices(d Step) Step {
 }
 
 // withNotice adds a notice to the stage that shutdownWhenIdle has chosen for a Machine, if any.
-func withNotice(s scaledown.Shutdown, drain time.Time, notices []string) scaledown.Shutdown {
-	s.Stage = cmp.Or(s.Stage, scaledown.Notified)
+func withNotice(s shutdown.PoolRecord, drain time.Time, notices []string) shutdown.PoolRecord {
+	s.Stage = cmp.Or(s.Stage, shutdown.Notified)
 	s.Drain = drain.UTC().Truncate(time.Second)
 	s.Notices = notices
 	return s
 }
 
 // chooseNotified returns the planned stages with the notices of the removals added.
-func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removals []sizing.Removal) map[string]scaledown.Shutdown {
+func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, removals []sizing.ScaleDownNotice) map[string]shutdown.PoolRecord {
 	if o.Pool.IsMachinePool() { // The provider chooses the instances, unless all of them are removed.
-		removals = slices.DeleteFunc(slices.Clone(removals), func(r sizing.Removal) bool { return r.Remaining > 0 })
+		removals = slices.DeleteFunc(slices.Clone(removals), func(r sizing.ScaleDownNotice) bool { return r.Remaining > 0 })
 	}
 	if len(removals) == 0 {
 		return planned
@@ -69,7 +69,7 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 	for _, m := range o.Members() {
 		m.Stage = planned[m.Machine.Name].Stage
 		m.Since = planned[m.Machine.Name].Since
-		if m.Stage != scaledown.Removing && m.Stage != scaledown.Draining {
+		if m.Stage != shutdown.Removing && m.Stage != shutdown.Draining {
 			members = append(members, m)
 		}
 	}
@@ -94,13 +94,13 @@ func (o *Observed) chooseNotified(planned map[string]scaledown.Shutdown, removal
 }
 
 // assignRemovals returns the removal of each surplus Machine of a pool with the given number of Machines.
-func assignRemovals(surplus []Member, machines int, removals []sizing.Removal) map[string]sizing.Removal {
-	assigned := map[string]sizing.Removal{}
+func assignRemovals(surplus []Member, machines int, removals []sizing.ScaleDownNotice) map[string]sizing.ScaleDownNotice {
+	assigned := map[string]sizing.ScaleDownNotice{}
 	surplus = slices.Clone(surplus)
 	for _, r := range removals {
 		// Jobs rely on the time that a Node was given, so a Node without a notice takes an earlier one if it can.
 		order := func(m Member) int {
-			return slices.Index([]bool{m.Stage == scaledown.Closing, !m.Drain.IsZero() && !m.Drain.After(r.Drain), m.Drain.IsZero(), true}, true)
+			return slices.Index([]bool{m.Stage == shutdown.WaitingForIdle, !m.Drain.IsZero() && !m.Drain.After(r.Drain), m.Drain.IsZero(), true}, true)
 		}
 		slices.SortStableFunc(surplus, func(a, b Member) int { return order(a) - order(b) })
 		for machines-len(assigned) > int(r.Remaining) {

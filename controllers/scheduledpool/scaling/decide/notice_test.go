@@ -23,14 +23,14 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 func TestNewMachineTakesTheVacantPlaceAmongTheNotifiedMachines(t *testing.T) {
 	f := OpenPool("early", "late", "new")
 	o := WithRemovals(f, f.MD, 1, 0)
 	for i, r := range o.Scheduled.Removals {
-		scaledown.Shutdown{Stage: scaledown.Notified, Drain: r.Drain, Notices: r.Notices}.SetOn(&f.Machines[i].ObjectMeta)
+		shutdown.PoolRecord{Stage: shutdown.Notified, Drain: r.Drain, Notices: r.Notices}.SetOn(&f.Machines[i].ObjectMeta)
 	}
 	got := decide.Next(o, f.Now).Shutdowns
 	NewWithT(t).Expect([]int{got["early"].Drain.Hour(), got["new"].Drain.Hour(), got["late"].Drain.Hour()}).To(Equal([]int{13, 13, 14}))

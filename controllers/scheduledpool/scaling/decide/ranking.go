@@ -29,7 +29,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
@@ -37,7 +36,7 @@ import (
 // Member is a Machine that is not terminating, with its progress toward a shutdown.
 type Member struct {
 	Machine *clusterv1.Machine
-	scaledown.Shutdown
+	shutdown.PoolRecord
 	// These fields are set by [Observed.membersInGracePeriod], which can change the stage.
 	isStoredAsRemoving, needsRequest bool
 	// These fields are set by [Observed.sortByRank], if the Node is known.
@@ -53,12 +52,12 @@ func (o *Observed) Members() (members []Member) {
 			continue
 		}
 
-		state := scaledown.ShutdownOf(m)
+		state := shutdown.PoolRecordOf(m)
 		if annotations.HasPaused(m) {
 			state.Pods = nil
 			state.Problem = "the Machine is paused"
 		}
-		members = append(members, Member{Machine: m, Shutdown: state})
+		members = append(members, Member{Machine: m, PoolRecord: state})
 	}
 	return members
 }
@@ -105,17 +104,17 @@ const (
 // An unusable Machine has no Node, or one that is unhealthy or has a startup taint. A counted Machine has a known number of Pods.
 func (m Member) rank(why purpose) rank {
 	switch {
-	case m.Stage == scaledown.Removing:
+	case m.Stage == shutdown.Removing:
 		return marked
 	case m.isMarked():
 		return markedByOthers
-	case m.Stage == scaledown.Draining && !m.IsEarly:
+	case m.Stage == shutdown.Draining && !m.IsEarly:
 		return draining
-	case m.Stage == scaledown.Draining:
+	case m.Stage == shutdown.Draining:
 		return drainingEarly
 	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
-	case m.Stage == scaledown.Closing:
+	case m.Stage == shutdown.WaitingForIdle:
 		return closing
 	case len(m.Notices) > 0:
 		return notified
@@ -215,7 +214,7 @@ func (m Member) worth() int32 {
 //
 // The marks are set only just before the scale-down. An earlier mark could make Cluster API delete a busy Machine in
 // place of the one that the cluster-autoscaler has drained.
-func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
+func (o *Observed) planMarks(replicas int32) map[string]shutdown.PoolRecord {
 	if replicas == 0 || o.Pool.IsMachinePool() { // All Machines go, or the provider chooses them.
 		return nil
 	}
@@ -223,13 +222,13 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 	members := o.Members()
 	o.sortByRank(members, forRemoval)
 
-	shutdowns := map[string]scaledown.Shutdown{}
+	shutdowns := map[string]shutdown.PoolRecord{}
 	surplus := len(members) - int(replicas)
 	needsWrite := false
 	for i, m := range members {
 		isSurplus := i < surplus
 		// A shutdown begins with a notice, a taint or the counting of Pods. Reopening means that it was cancelled.
-		hasBegunShutdown := m.Stage != "" && m.Stage != scaledown.Reopening
+		hasBegunShutdown := m.Stage != shutdown.Running && m.Stage != shutdown.Reopening
 		acceptsPods := !m.isCordoned && !m.isUnusable() // sortByRank ignores the cordon of a Node with scale-down-disabled.
 		goesFirst := hasBegunShutdown || !acceptsPods
 
@@ -238,12 +237,12 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 			needsWrite = needsWrite || !m.Attempt.IsOver
 		}
 
-		next := m.Shutdown
+		next := m.PoolRecord
 		switch {
 		case isSurplus && goesFirst:
-			next.Stage = scaledown.Removing
-		case m.Stage == scaledown.Removing: // The Machine is no longer surplus.
-			next = scaledown.Shutdown{}
+			next.Stage = shutdown.Removing
+		case m.Stage == shutdown.Removing: // The Machine is no longer surplus.
+			next = shutdown.PoolRecord{}
 		}
 
 		shutdowns[m.Machine.Name] = next
@@ -260,16 +259,16 @@ func (o *Observed) planMarks(replicas int32) map[string]scaledown.Shutdown {
 
 // pendingRemovals returns the stages of the Machines that Cluster API is about to delete, because the replicas are
 // already lowered. They must keep their marks and taints until then.
-func (o *Observed) pendingRemovals() map[string]scaledown.Shutdown {
+func (o *Observed) pendingRemovals() map[string]shutdown.PoolRecord {
 	members := o.Members()
 	surplus := len(members) - int(o.Current.Replicas)
 	slices.SortFunc(members, compareByName)
 
-	shutdowns := map[string]scaledown.Shutdown{}
+	shutdowns := map[string]shutdown.PoolRecord{}
 	for _, m := range members {
-		isLeaving := m.Stage == scaledown.Removing || o.Current.Replicas == 0 // A scale-down to zero needs no marks.
+		isLeaving := m.Stage == shutdown.Removing || o.Current.Replicas == 0 // A scale-down to zero needs no marks.
 		if isLeaving && len(shutdowns) < surplus {
-			shutdowns[m.Machine.Name] = m.Shutdown
+			shutdowns[m.Machine.Name] = m.PoolRecord
 		}
 	}
 	return shutdowns

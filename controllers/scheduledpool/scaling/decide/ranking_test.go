@@ -23,7 +23,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -62,7 +62,7 @@ func TestIdleShutdownClosesACordonedNodeFirstUnlessItProtectsAJob(t *testing.T) 
 		f.Cordoned = []string{"c"}
 		f.Settle()
 		countPods(f, 1, 2, 9)
-		counted := scaledown.ShutdownOf(&f.Machines[2])
+		counted := shutdown.PoolRecordOf(&f.Machines[2])
 		counted.Protected = isProtected
 		counted.SetOn(&f.Machines[2].ObjectMeta)
 		NewWithT(t).Expect(f.Settle()).To(Equal(want))

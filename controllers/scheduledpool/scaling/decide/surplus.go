@@ -25,15 +25,15 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // isIdle needs a count even for a Machine without a nodeRef, because its host can have joined without a providerID.
-func (m Member) isIdle() bool { return m.Stage == scaledown.Closing && ptr.Deref(m.Pods, 1) == 0 }
+func (m Member) isIdle() bool { return m.Stage == shutdown.WaitingForIdle && ptr.Deref(m.Pods, 1) == 0 }
 
 // surplusPlan is the next step of shutdownWhenIdle and of the manager's drain.
 type surplusPlan struct {
-	shutdowns map[string]scaledown.Shutdown
+	shutdowns map[string]shutdown.PoolRecord
 	// unmarked is the number of Machines that are not marked for deletion.
 	unmarked int32
 	// marking is true if a change of a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
@@ -67,7 +67,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 	}
 	mayStartDrain := removeIdle || d.ReplicasAfterDrain() == 0 // A drain would only cost Pods if its Machine has to stay.
 
-	plan := surplusPlan{shutdowns: map[string]scaledown.Shutdown{}, unmarked: int32(len(members))}
+	plan := surplusPlan{shutdowns: map[string]shutdown.PoolRecord{}, unmarked: int32(len(members))}
 	if d.IsDraining() && mayStartDrain {
 		plan.countDeadline = o.countDeadline(members, surplus)
 	}
@@ -75,7 +75,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 
 	undrainedMark := firstUndrainedMark(members)
 	for i, m := range members {
-		isDue := i < overdue && (mayStartDrain || m.Stage == scaledown.Draining)
+		isDue := i < overdue && (mayStartDrain || m.Stage == shutdown.Draining)
 		leavesEarly := removeIdle && m.isIdle() || m.isDrainedEarly()
 		needsDrain := isDue || leavesEarly
 
@@ -85,7 +85,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 			plan.obstacle = "Drained Machines are kept, because Cluster API would first delete Machine " + undrainedMark + ", which has the annotation " + clusterv1.DeleteMachineAnnotation
 		}
 
-		next := scaledown.Shutdown{Stage: scaledown.Closing, Since: m.Since}
+		next := shutdown.PoolRecord{Stage: shutdown.WaitingForIdle, Since: m.Since}
 		switch {
 		case counting && m.ranksByPods():
 			next = m.countRequest(o.Now)
@@ -94,12 +94,12 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
 			continue
-		case m.Stage == scaledown.Removing || mayGo: // The Node keeps its taints until the drain.
-			next = scaledown.Shutdown{Stage: scaledown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, IsEarly: m.IsEarly, Attempt: m.Attempt}
+		case m.Stage == shutdown.Removing || mayGo: // The Node keeps its taints until the drain.
+			next = shutdown.PoolRecord{Stage: shutdown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, IsEarly: m.IsEarly, Attempt: m.Attempt}
 			plan.unmarked--
 		case o.ManagerDrains && needsDrain:
 			next = drainStage(d, m, !isDue)
-			if m.Stage != scaledown.Draining || m.needsRequest {
+			if m.Stage != shutdown.Draining || m.needsRequest {
 				plan.newDrains = append(plan.newDrains, m.Machine.Name)
 			}
 			plan.marking = plan.marking || m.awaitsFirstAttempt()
@@ -112,7 +112,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 	}
 
 	plan.marking = plan.marking || slices.ContainsFunc(members, func(m Member) bool {
-		return m.isStoredAsRemoving != (plan.shutdowns[m.Machine.Name].Stage == scaledown.Removing)
+		return m.isStoredAsRemoving != (plan.shutdowns[m.Machine.Name].Stage == shutdown.Removing)
 	})
 	return plan
 }
@@ -121,9 +121,9 @@ func (m Member) describeWait() string {
 	switch pods := ptr.Deref(m.Pods, 0); {
 	case m.Problem != "":
 		return fmt.Sprintf("The Node of Machine %s cannot be checked: %s", m.Machine.Name, m.Problem)
-	case m.Stage == scaledown.Draining && m.Attempt.Message != "":
+	case m.Stage == shutdown.Draining && m.Attempt.Message != "":
 		return fmt.Sprintf("Machine %s: %s", m.Machine.Name, m.Attempt.Message)
-	case m.Stage != scaledown.Closing || pods == 0:
+	case m.Stage != shutdown.WaitingForIdle || pods == 0:
 		return ""
 	case pods == 1:
 		return fmt.Sprintf("Machine %s is waiting for Pod %s", m.Machine.Name, m.Example)

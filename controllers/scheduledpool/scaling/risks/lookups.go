@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 )
 
@@ -39,7 +39,7 @@ const LookupInterval = 5 * time.Minute
 // Lookups reads the facts for warnings that the manager may not watch. A failed read counts as a negative
 // answer until the next lookup.
 type Lookups struct {
-	ClusterAPI closing.ClusterAPI
+	ClusterAPI handover.ClusterAPI
 	results    memo.Cache[string, any]
 }
 

@@ -23,7 +23,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
 
@@ -33,7 +33,7 @@ func noticeRisk(o *decide.Observed) string {
 		return ""
 	}
 
-	partial := slices.ContainsFunc(o.Scheduled.Removals, func(r sizing.Removal) bool { return r.Remaining > 0 })
+	partial := slices.ContainsFunc(o.Scheduled.Removals, func(r sizing.ScaleDownNotice) bool { return r.Remaining > 0 })
 	keepsNodes := partial || !closesCompletely(o)
 	mp, isMachinePool := o.Pool.Object.(*clusterv1.MachinePool)
 	lacksMachines := isMachinePool && len(o.Machines) == 0
@@ -47,7 +47,7 @@ func noticeRisk(o *decide.Observed) string {
 	}
 
 	for _, m := range o.Members() {
-		isChosen := len(m.Notices) > 0 || m.Stage == scaledown.Counting
+		isChosen := len(m.Notices) > 0 || m.Stage == shutdown.Counting
 		needsNotice := len(o.Scheduled.Removals) > 0 && isChosen
 		if needsNotice && m.Problem != "" {
 			return fmt.Sprintf("The Node of Machine %s cannot be given its shutdown notice: %s", m.Machine.Name, m.Problem)

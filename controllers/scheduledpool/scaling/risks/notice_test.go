@@ -24,7 +24,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 func TestMachinePoolIsNotifiedOnlyBeforeItReachesZero(t *testing.T) {
@@ -39,7 +39,7 @@ func TestMachinePoolIsNotifiedOnlyBeforeItReachesZero(t *testing.T) {
 func TestNoticeRiskReportsAFailedWriteAndARollout(t *testing.T) {
 	g, f := NewWithT(t), OpenPool("a", "b")
 	o := WithRemovals(f, f.MD, 1)
-	scaledown.Shutdown{Stage: scaledown.Notified, Notices: o.Scheduled.Removals[0].Notices, Problem: "rejected"}.SetOn(&f.Machines[1].ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Notified, Notices: o.Scheduled.Removals[0].Notices, Problem: "rejected"}.SetOn(&f.Machines[1].ObjectMeta)
 	g.Expect(noticeRisk(o)).To(MatchRegexp("Machine b .*: rejected"))
 	Outdate(&f.Machines[0])
 	g.Expect(noticeRisk(o)).To(HavePrefix("During the rollout"))

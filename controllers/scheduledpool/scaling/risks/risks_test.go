@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -129,7 +129,7 @@ var templateKind = schema.GroupVersionKind{Group: "infrastructure.cluster.x-k8s.
 // emptyLookups finds no objects.
 func emptyLookups() *Lookups {
 	c := NewClientBuilder().Build()
-	return &Lookups{ClusterAPI: closing.ClusterAPI{Client: c, APIReader: c}}
+	return &Lookups{ClusterAPI: handover.ClusterAPI{Client: c, APIReader: c}}
 }
 
 func lookupsOf(o client.Object) *Lookups {
@@ -137,7 +137,7 @@ func lookupsOf(o client.Object) *Lookups {
 	mapper := meta.NewDefaultRESTMapper([]schema.GroupVersion{kind.GroupVersion()})
 	mapper.Add(kind, meta.RESTScopeNamespace)
 	live := fake.NewClientBuilder().WithObjects(o).Build()
-	return &Lookups{ClusterAPI: closing.ClusterAPI{Client: NewClientBuilder().WithRESTMapper(mapper).Build(), APIReader: live}}
+	return &Lookups{ClusterAPI: handover.ClusterAPI{Client: NewClientBuilder().WithRESTMapper(mapper).Build(), APIReader: live}}
 }
 
 func TestRiskConditionWarnsAboutAnEmptyHibernatingPoolUnlessItsTemplateReportsCapacity(t *testing.T) {

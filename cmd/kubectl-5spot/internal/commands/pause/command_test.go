@@ -36,7 +36,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/cli"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
@@ -250,8 +249,8 @@ func TestUnpauseListsTheMachinesWhoseDrainHasTimedOut(t *testing.T) {
 		m.Spec.ClusterName = "dev"
 		m.Status.Deletion = &clusterv1.MachineDeletionStatus{NodeDrainStartTime: began}
 		m.Status.Conditions = []metav1.Condition{{Type: clusterv1.MachineDeletingCondition, Reason: clusterv1.MachineDeletingDrainingNodeReason}}
-		limit := &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
-		scaledown.Shutdown{Stage: scaledown.Removing, DrainLimit: limit}.SetOn(&m.ObjectMeta)
+		limit := &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}
+		shutdown.PoolRecord{Stage: shutdown.Removing, DrainLimit: limit}.SetOn(&m.ObjectMeta)
 		f.Objects = append(f.Objects, m)
 	}
 	plugintest.LogInToFleet(t, f)
@@ -304,7 +303,7 @@ func TestUnpauseCountsTheMachinesThatTheManagerWasDraining(t *testing.T) {
 		Namespace: md.Namespace, Name: "member", Labels: map[string]string{clusterv1.ClusterNameLabel: "dev", clusterv1.MachineDeploymentNameLabel: md.Name},
 	}}
 	member.Spec.ClusterName = "dev"
-	scaledown.Shutdown{Stage: scaledown.Draining, DrainLimit: &scaledown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&member.ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&member.ObjectMeta)
 	drain.SetOn(&member.ObjectMeta)
 	f.Objects = append(f.Objects, member)
 

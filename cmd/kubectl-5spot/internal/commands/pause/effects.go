@@ -33,6 +33,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/forecast"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -190,9 +191,9 @@ func predictPool(ctx context.Context, evaluator *schedules.Evaluator, p pool.Poo
 }
 
 // overdueLosses describes what a Machine loses when an overdue step of its deletion is ended.
-var overdueLosses = map[shutdown.Stage]string{
-	shutdown.DrainOverdue:   "its drain has timed out, so its remaining Pods stop with the host",
-	shutdown.VolumesOverdue: "the wait for its volumes has timed out, so they may still be attached",
+var overdueLosses = map[handover.Wait]string{
+	handover.PodsOverdue:    "its drain has timed out, so its remaining Pods stop with the host",
+	handover.VolumesOverdue: "the wait for its volumes has timed out, so they may still be attached",
 }
 
 // predictOverdueDrain returns an effect without a message unless the terminating Machine of a ScheduledMachine has
@@ -206,7 +207,7 @@ func predictOverdueDrain(objects inputs.Objects, terminating *clusterv1.Machine,
 	spec := sm.Spec
 	spec.NodeDrainTimeout = cmp.Or(schedule.OverrideInEffect(now, objects.Override, objects.SharedOverride).NodeDrainTimeout, spec.NodeDrainTimeout)
 	terminating.Spec.Deletion = shutdown.TimeoutsOf(spec).SetOn(terminating.Spec.Deletion)
-	stage, _ := shutdown.ForMachine(spec).At(shutdown.Progress{Machine: terminating}, now)
+	stage, _ := handover.WaitOf(shutdown.ForMachine(spec), terminating, now)
 	if overdueLosses[stage] == "" {
 		return unpauseEffect{}
 	}
@@ -226,7 +227,7 @@ func predictOverdueDrains(ctx context.Context, c client.Reader, p pool.Pool, now
 
 	var effects []unpauseEffect
 	for _, m := range state.ScaledAway(machines) {
-		stage, _ := state.DrainLimitOf(m).Policy().At(shutdown.Progress{Machine: m}, now)
+		stage, _ := handover.WaitOf(state.DrainLimitOf(m).Policy(), m, now)
 		if loss := overdueLosses[stage]; loss != "" {
 			message := fmt.Sprintf("%s of Cluster %s loses Machine %s: %s", p, p.ClusterName(), m.Name, loss)
 			effects = append(effects, unpauseEffect{namespace: p.GetNamespace(), message: message, machines: -1})

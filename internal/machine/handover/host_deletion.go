@@ -14,13 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package state
+package handover
 
 import (
 	"cmp"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -38,23 +39,24 @@ type HostDeletion struct {
 // HostDeletionOf returns the [HostDeletion] of a Machine if a timeout has left Pods or volumes on its host, and otherwise nil. previous
 // is the same Machine or an earlier version, which still shows what Cluster API waited for.
 func HostDeletionOf(previous, machine *clusterv1.Machine, realNow time.Time) *HostDeletion {
-	if machine == nil || !IsDeleting(machine) {
+	if machine == nil || machine.DeletionTimestamp.IsZero() {
 		return nil
 	}
 
 	var ownTimeouts shutdown.Policy
-	earlier := ownTimeouts.RemainsOf(previous, realNow)
-	remains := ownTimeouts.RemainsOf(machine, realNow)
+	earlier := RemainsOf(ownTimeouts, previous, realNow)
+	remains := RemainsOf(ownTimeouts, machine, realNow)
 	remains.Pods = remains.Pods || earlier.Pods
 	remains.Volumes = remains.Volumes || earlier.Volumes
 	remains.Report = cmp.Or(remains.Report, earlier.Report)
-	if ownTimeouts.Judge(machine, remains).Failure == nil {
+	if Judge(ownTimeouts, machine, remains).Failure == nil {
 		return nil
 	}
 
-	waited := DeletionStageOf(previous)
-	if waited.Reason == clusterv1.MachineDeletingDrainingNodeReason { // Cluster API writes the next step before the time at which the drain ended.
-		remains.WaitsEndedAt = instants.Latest(remains.WaitsEndedAt, waited.TimesOut)
+	waited, timesOut := WaitOf(ownTimeouts, previous, time.Time{})
+	if waited == ForPods && !annotations.HasPaused(previous) { // Cluster API writes the next step before the time at which the drain ended.
+		remains.WaitsEndedAt = instants.Latest(remains.WaitsEndedAt, timesOut)
 	}
+
 	return &HostDeletion{Machine: machine, Remains: remains}
 }

@@ -17,18 +17,14 @@ limitations under the License.
 package shutdown
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/tools/record"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
@@ -88,11 +84,6 @@ func (l Loss) Emit(recorder record.EventRecorder, o runtime.Object) {
 	}
 }
 
-// Judge is like [LossOf] for a caller that has not listed the Pods.
-func (p Policy) Judge(m *clusterv1.Machine, r Remains) Loss {
-	return LossOf(p.TimeoutsOf(m), m, r, nil)
-}
-
 // LossOf returns the loss of a shutdown. It is zero if the host still waits, or if nothing remains on it. running names
 // the lost Pods, if they are known. The report cannot replace them: it names only a few Pods for each
 // cause, and some of those may have left since.
@@ -144,45 +135,3 @@ const (
 
 // SkipsWait reports whether a user has chosen not to wait. One second is the shortest timeout that Cluster API accepts.
 func SkipsWait(timeout time.Duration) bool { return timeout > 0 && timeout <= time.Second }
-
-// RemainsOf returns what a terminating Machine shows about Cluster API's drain and wait for volumes. Cluster API does not
-// check the Pods after the drain, so a caller that counts none must clear Pods. now must be the real time.
-func (p Policy) RemainsOf(m *clusterv1.Machine, now time.Time) Remains {
-	steps := ptr.Deref(m.Status.Deletion, clusterv1.MachineDeletionStatus{})
-	drainEnd := steps.WaitForNodeVolumeDetachStartTime.Time
-	volumeDeadline := drainEnd.Add(p.VolumeTimeout(m))
-	stage, _ := p.deletionAt(m, now)
-
-	// Cluster API can be the first to notice the Machine's own timeouts. Its times have whole seconds.
-	own := Policy{}.drainTimeout(m)
-	hasDrainDeadline := own > 0 && !steps.NodeDrainStartTime.IsZero()
-	drainWasEnded := hasDrainDeadline && !drainEnd.Before(steps.NodeDrainStartTime.Add(own))
-
-	hadVolumeDeadline := stage == Terminating && p.VolumeTimeout(m) > 0
-	isPastVolumeDeadline := hadVolumeDeadline && !now.Before(volumeDeadline)
-	waitWasEnded := isPastVolumeDeadline && hasAttachedVolumes(m)
-
-	r := Remains{
-		Pods:    stage == DrainOverdue || drainWasEnded,
-		Volumes: stage == VolumesOverdue || waitWasEnded,
-	}
-	if stage != Terminating {
-		r.Report = conditions.GetMessage(m, clusterv1.MachineDeletingCondition)
-	}
-
-	switch {
-	case r.Volumes:
-		r.WaitsEndedAt = volumeDeadline
-	case stage == Terminating && !steps.NodeDrainStartTime.IsZero(): // The Machine does not record when its volumes detached.
-		r.WaitsEndedAt = cmp.Or(drainEnd, steps.NodeDrainStartTime.Time)
-	}
-
-	return r
-}
-
-// hasAttachedVolumes reports whether Cluster API's last check found a volume. Only a v1beta1 condition keeps that result.
-func hasAttachedVolumes(m *clusterv1.Machine) bool {
-	return slices.ContainsFunc(m.GetV1Beta1Conditions(), func(c clusterv1.Condition) bool {
-		return c.Type == clusterv1.VolumeDetachSucceededV1Beta1Condition && c.Status == corev1.ConditionFalse
-	})
-}

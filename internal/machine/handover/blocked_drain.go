@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package shutdown
+package handover
 
 import (
 	"slices"
@@ -26,28 +26,13 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
-
-// Owner is a ScheduledMachine or a pool.
-type Owner interface {
-	metav1.Object
-	conditions.Getter
-}
-
-// ResumedAt returns the time since which an object has existed without a pause. now must be the real time.
-func ResumedAt(o Owner, now time.Time) time.Time {
-	paused := ptr.Deref(conditions.Get(o, clusterv1.PausedCondition), metav1.Condition{})
-	if paused.Status == metav1.ConditionTrue {
-		return now
-	}
-	return instants.Latest(o.GetCreationTimestamp().Time, paused.LastTransitionTime.Time)
-}
 
 // BlockedDrain returns the new DrainBlocked condition with Cluster API's latest report, or nil. The condition of an
 // earlier drain is first removed, because an update would keep its time.
-func BlockedDrain(o Owner, machines []*clusterv1.Machine) *metav1.Condition {
+func BlockedDrain(o shutdown.Owner, machines []*clusterv1.Machine) *metav1.Condition {
 	stored := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	for _, m := range machines {
 		hasTimeout := ptr.Deref(m.Spec.Deletion.NodeDrainTimeoutSeconds, 0) > 1
@@ -74,10 +59,10 @@ func describesDrainOf(blocked *metav1.Condition, m *clusterv1.Machine) bool {
 
 // UnseenTimeout returns the deadline of the drain in the DrainBlocked condition, if that drain is over and nothing shows
 // that it ended in time. Otherwise it returns the zero time. now must be the real time.
-func UnseenTimeout(o Owner, machines []*clusterv1.Machine, timeout time.Duration, now time.Time) (at time.Time, message string) {
+func UnseenTimeout(o shutdown.Owner, machines []*clusterv1.Machine, timeout time.Duration, now time.Time) (at time.Time, message string) {
 	blocked := conditions.Get(o, v1alpha1.DrainBlockedCondition)
 	canTimeOut := blocked != nil && timeout > time.Second
-	if !canTimeOut || ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
+	if !canTimeOut || shutdown.ResumedAt(o, now).After(blocked.LastTransitionTime.Time) {
 		return time.Time{}, ""
 	}
 

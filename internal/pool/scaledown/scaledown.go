@@ -14,24 +14,17 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
+// Package scaledown follows the Machines that a scheduled scale-down removes. It sends no requests.
 package scaledown
 
-import (
-	"testing"
+import clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
-	. "github.com/onsi/gomega"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-)
-
-func FuzzShutdownOfNeverForgetsATaint(f *testing.F) {
-	for _, text := range []string{"", "3", "{}", "null", `{"stage":"Closing","pods":0}`, `{"schedules":[{"name":"a"}]}`} {
-		f.Add(text)
+// CountRemaining returns the number of Machines that are not terminating.
+func CountRemaining(machines []clusterv1.Machine) (count int32) {
+	for i := range machines {
+		if machines[i].DeletionTimestamp.IsZero() {
+			count++
+		}
 	}
-	f.Fuzz(func(t *testing.T, text string) {
-		g, machine := NewWithT(t), &metav1.ObjectMeta{Annotations: map[string]string{ShutdownAnnotation: text}}
-		state := ShutdownOf(machine)
-		g.Expect(state.Stage).NotTo(BeEmpty())
-		state.SetOn(machine)
-		g.Expect(ShutdownOf(machine)).To(Equal(state))
-	})
+	return count
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package shutdown
+package handover
 
 import (
 	"testing"
@@ -53,7 +53,7 @@ func TestUnseenTimeoutIgnoresADrainThatWasPaused(t *testing.T) {
 func TestBlockedDrainFollowsTheReportOfOneMachineAndKeepsItsTime(t *testing.T) {
 	g := NewWithT(t)
 	blockedBy := func(name, pod string, started time.Time) *clusterv1.Machine {
-		m := terminating(clusterv1.MachineDeletingDrainingNodeReason, nil).Machine
+		m := terminating(clusterv1.MachineDeletingDrainingNodeReason, nil)
 		m.Name = name
 		m.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(600))
 		m.Status.Deletion.NodeDrainStartTime = metav1.NewTime(started)

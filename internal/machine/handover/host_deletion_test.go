@@ -14,18 +14,15 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package state_test
+package handover
 
 import (
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
-	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/testdata/snapshots"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
 func TestHostDeletionOfAnUpdateNeedsADrainThatTimedOut(t *testing.T) {
@@ -43,10 +40,11 @@ func TestHostDeletionOfAnUpdateNeedsADrainThatTimedOut(t *testing.T) {
 		"there is no timeout":        {draining, drained, 0, false},
 	} {
 		machine := func(reason string) *clusterv1.Machine {
-			m := NewSnapshot(schedule.Off, AtDeletionStage(reason)).Machine
+			m := terminating(reason, nil)
+			m.Status.Deletion.WaitForNodeVolumeDetachStartTime = metav1.NewTime(noon)
 			m.Spec.Deletion.NodeDrainTimeoutSeconds = &row.timeoutSeconds
 			return m
 		}
-		NewWithT(t).Expect(state.HostDeletionOf(machine(row.before), machine(row.after), Noon.Add(time.Minute)) != nil).To(Equal(row.warns), name)
+		NewWithT(t).Expect(HostDeletionOf(machine(row.before), machine(row.after), noon.Add(time.Minute)) != nil).To(Equal(row.warns), name)
 	}
 }

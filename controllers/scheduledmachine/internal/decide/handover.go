@@ -24,13 +24,14 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // LossOfShutdown returns the loss of a shutdown that Cluster API has performed: Pods or volumes outlasted a timeout of
 // more than one second. deletion describes the Machine when the deletion of its host began. If it is nil, only the
 // DrainBlocked condition can show a loss, for a Machine that disappeared while the manager was down.
-func LossOfShutdown(s state.Snapshot, deletion *state.HostDeletion) shutdown.Loss {
+func LossOfShutdown(s state.Snapshot, deletion *handover.HostDeletion) shutdown.Loss {
 	if deletion == nil {
 		return lossOfUnseenShutdown(s)
 	}
@@ -58,7 +59,7 @@ func lossOfUnseenShutdown(s state.Snapshot) shutdown.Loss {
 		return shutdown.Loss{}
 	}
 
-	timedOutAt, message := shutdown.UnseenTimeout(sm, nil, s.Timeouts().Pods, s.RealNow)
+	timedOutAt, message := handover.UnseenTimeout(sm, nil, s.Timeouts().Pods, s.RealNow)
 	if timedOutAt.IsZero() {
 		return shutdown.Loss{}
 	}

@@ -14,9 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package scaledown follows the Machines that a scheduled scale-down removes: their stage before the removal, and
-// the limit of their drain. It sends no requests.
-package scaledown
+package shutdown
 
 import (
 	"slices"
@@ -30,31 +28,13 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// ShutdownAnnotation holds the [Shutdown] of a Machine as JSON.
-const ShutdownAnnotation = "5spot.finos.org/pool-shutdown"
+// PoolAnnotation holds the [PoolRecord] of a Machine as JSON.
+const PoolAnnotation = "5spot.finos.org/pool-shutdown"
 
-// Stage is a step of shutdownNotice, shutdownWhenIdle or the manager's drain for one Machine of a pool.
-type Stage string
-
-const (
-	// Counting means that the Pods on the Node are counted and judged, to find the Nodes whose drain costs the least.
-	Counting Stage = "Counting"
-	// Notified means that the Node has only the taints of shutdownNotice.
-	Notified Stage = "Notified"
-	// Closing means that the Node is tainted against new Pods, and its remaining Pods are counted.
-	Closing Stage = "Closing"
-	// Draining means that the manager cordons and drains the Node.
-	Draining Stage = "Draining"
-	// Removing means that the Machine is marked for deletion at the next scale-down.
-	Removing Stage = "Removing"
-	// Reopening means that the Machine stays. First the taints are removed, and then the annotation.
-	Reopening Stage = "Reopening"
-)
-
-// Shutdown is the progress of one Machine toward its removal. The controller that scales pools sets Stage, Since, Asked, Drain,
+// PoolRecord is the progress of a pool's Machine toward its removal. The controller that scales pools sets Stage, Since, Asked, Drain,
 // Notices, IsEarly, DrainLimit and TimedOut. The controllers that write and drain Nodes set the other fields, so that an unreachable workload
 // cluster cannot delay the scaling of other pools. The zero value means that the Machine is not being shut down.
-type Shutdown struct {
+type PoolRecord struct {
 	Stage Stage `json:"stage"`
 	// Since is the start of the Machine's grace period, in RFC 3339 format. Counts of another period are ignored.
 	Since string `json:"since,omitempty"`
@@ -84,31 +64,31 @@ type Shutdown struct {
 	Problem string `json:"problem,omitempty"`
 }
 
-// ShutdownOf reads the annotation of a Machine. An invalid value counts as Reopening, so that no taint is left
+// PoolRecordOf reads the annotation of a Machine. An invalid value counts as Reopening, so that no taint is left
 // on the Node.
-func ShutdownOf(machine metav1.Object) Shutdown {
-	var s Shutdown
-	text, found := machine.GetAnnotations()[ShutdownAnnotation]
+func PoolRecordOf(machine metav1.Object) PoolRecord {
+	var s PoolRecord
+	text, found := machine.GetAnnotations()[PoolAnnotation]
 	if !found {
 		return s
 	}
 
-	isReadable := codec.Decode(text, &s) == nil && s.Stage != ""
+	isReadable := codec.Decode(text, &s) == nil && s.Stage != Running
 	isForeignKey := func(key string) bool { return !strings.HasPrefix(key, v1alpha1.NoticeTaintPrefix) }
 	if !isReadable || slices.ContainsFunc(s.Notices, isForeignKey) {
-		return Shutdown{Stage: Reopening}
+		return PoolRecord{Stage: Reopening}
 	}
 	return s
 }
 
 // OutlivedItsPods reports whether all Pods have stopped after the drain timed out.
-func (s Shutdown) OutlivedItsPods() bool { return s.TimedOut != "" && s.Pods != nil && *s.Pods == 0 }
+func (s PoolRecord) OutlivedItsPods() bool { return s.TimedOut != "" && s.Pods != nil && *s.Pods == 0 }
 
 // SetOn writes the annotation to a Machine's metadata, or removes it if s has no stage.
-func (s Shutdown) SetOn(machine *metav1.ObjectMeta) {
-	if s.Stage == "" {
-		delete(machine.Annotations, ShutdownAnnotation)
+func (s PoolRecord) SetOn(machine *metav1.ObjectMeta) {
+	if s.Stage == Running {
+		delete(machine.Annotations, PoolAnnotation)
 		return
 	}
-	metav1.SetMetaDataAnnotation(machine, ShutdownAnnotation, codec.Encode(s))
+	metav1.SetMetaDataAnnotation(machine, PoolAnnotation, codec.Encode(s))
 }

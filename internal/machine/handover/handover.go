@@ -14,7 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package closing
+// Package handover has the exception: the drains that the manager leaves to Cluster API, such as after a pre-drain hook.
+//
+// [ClusterAPI.WhoDrains] decides that. Cluster API drains a Node only after its Machine is deleted, so nothing can cancel such a
+// drain, and its progress and its losses must be inferred from the Machine's status.
+//
+// To limit such a drain, a ScheduledMachine writes the timeouts to its Machine. A pool skips the overdue wait, because a
+// MachineSet would revert the timeouts. The controllers have these writes in files that are named handover.go.
+package handover
 
 import (
 	"context"
@@ -22,26 +29,18 @@ import (
 	"slices"
 	"time"
 
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util"
 	"sigs.k8s.io/cluster-api/util/annotations"
-	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-const (
-	// readTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
-	readTimeout = 3 * time.Second
-	// outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
-	// reports an outage only after about a minute, and can be the first to reconnect.
-	outageLag = 2 * time.Minute
-)
+// readTimeout limits the read of a provider's object, so that a hanging conversion webhook does not block a worker.
+const readTimeout = 3 * time.Second
 
 // ClusterAPI reads from the management cluster whether Cluster API drains a Node.
 type ClusterAPI struct {
@@ -136,29 +135,7 @@ func hasPreDrainHook(machine *clusterv1.Machine) bool {
 	return annotations.HasWithPrefix(clusterv1.PreDrainDeleteHookAnnotationPrefix, machine.Annotations) && !capi.HasNoNode(machine)
 }
 
-// isShutOut reports whether an attempt has failed because the manager has no connection, or is forbidden. A slow or
-// overloaded API server does not count, because a drain that Cluster API has taken over cannot be cancelled.
-func (d *Drainer) isShutOut(cluster *clusterv1.Cluster, result workload.Result) bool {
-	hasNoConnection := d.Nodes.Clusters.Health(client.ObjectKeyFromObject(cluster)).IsDown
-	return result.Failed() && (hasNoConnection || apierrors.IsForbidden(result.Err))
-}
-
-// isCutOff reports whether Cluster API has reached a Cluster for long enough while the manager was shut out. With
-// endsWithoutDrain, it needs no such proof: the Machine is deleted anyway, so Cluster API's attempt can only save Pods.
-func isCutOff(cluster *clusterv1.Cluster, shutOutSince, now time.Time, endsWithoutDrain bool) bool {
-	switch {
-	case !conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition):
-		return false
-	case endsWithoutDrain:
-		return true
-	case shutOutSince.IsZero():
-		return false
-	}
-
-	reachableSince := conditions.GetLastTransitionTime(cluster, clusterv1.ClusterRemoteConnectionProbeCondition).Time
-	return min(now.Sub(shutOutSince), now.Sub(reachableSince)) >= outageLag
-}
-
-func describeHandover(machine *clusterv1.Machine, cause string) string {
-	return "The manager cannot drain the Node of Machine " + machine.Name + ", so Cluster API drains it. That drain continues even if a window opens. " + cause
+// RemovalOf returns the removal of one Machine.
+func RemovalOf(cluster *clusterv1.Cluster, machine *clusterv1.Machine) Removal {
+	return Removal{Cluster: cluster, Machines: []clusterv1.Machine{*machine}, HasPreDrainHook: hasPreDrainHook(machine)}
 }

@@ -14,23 +14,19 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package shutdown
+package handover
 
 import (
-	"fmt"
-	"strings"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/client-go/tools/record"
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T) {
@@ -57,7 +53,7 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 		"the user waits only for Pods":         {deleting, 540, 1, true, v1alpha1.DrainTimedOutReason},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := terminating(row.step, &row.volumeSeconds).Machine
+			m := terminating(row.step, &row.volumeSeconds)
 			m.Spec.Deletion.NodeDrainTimeoutSeconds = &row.drainSeconds
 			detached := clusterv1.Condition{Type: clusterv1.VolumeDetachSucceededV1Beta1Condition, Status: corev1.ConditionTrue}
 			if row.attached {
@@ -65,32 +61,8 @@ func TestJudgeFailsAShutdownOnlyIfItsHostIsDeletedWithPodsOrVolumes(t *testing.T
 			}
 			m.SetV1Beta1Conditions(clusterv1.Conditions{detached})
 
-			failed := Policy{}.Judge(m, Policy{}.RemainsOf(m, noon.Add(time.Hour))).Failure
+			failed := Judge(shutdown.Policy{}, m, RemainsOf(shutdown.Policy{}, m, noon.Add(time.Hour))).Failure
 			NewWithT(t).Expect(ptr.Deref(failed, v1alpha1.FailedWindow{}).Reason).To(Equal(row.want))
 		})
 	}
-}
-
-func TestJudgePointsToTheRemediesAndNamesTheRemainingPods(t *testing.T) {
-	failed := Policy{}.Judge(&clusterv1.Machine{}, Remains{Pods: true, Report: "Pod jobs/build: cannot evict pod", WaitsEndedAt: noon}).Failure
-	g := NewWithT(t)
-	g.Expect(failed.Message).To(MatchRegexp(`docs/troubleshooting\.md#a-drain-timed-out.*Pod jobs/build`))
-	g.Expect(failed.Message).NotTo(ContainSubstring("nodeDrainTimeout"), "a longer timeout does not help if evicted Pods return")
-}
-
-func TestLossOfListsAllPodsOfAFullNodeInTheEventAndCountsThoseThatTheStatusOmits(t *testing.T) {
-	g := NewWithT(t)
-	var running []string
-	for i := range 110 {
-		running = append(running, fmt.Sprintf("jobs/%095d", i))
-	}
-	m := terminating(clusterv1.MachineDeletingWaitingForVolumeDetachReason, new(int32(60))).Machine
-	loss := LossOf(Policy{}.TimeoutsOf(m), m, Remains{Pods: true, Volumes: true, Report: "Still attached: data", WaitsEndedAt: noon}, running)
-
-	recorder := record.NewFakeRecorder(2)
-	loss.Emit(recorder, m)
-	g.Expect(recorder.Events).To(Receive(HaveSuffix("Still running (110): %s. Last report: Still attached: data", strings.Join(running, ", "))))
-
-	verdict := status.VerdictOf(health.OfFailedWindow(*loss.Failure))
-	g.Expect(verdict.Message).To(ContainSubstring("Still running (110): %s and 105 more.", strings.Join(running[:5], ", ")))
 }

@@ -14,14 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scaledown
+package shutdown
 
 import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
 // Attempt is the answer to the request for a drain: the result of the manager's latest attempt.
@@ -50,7 +48,7 @@ type Attempt struct {
 func (a Attempt) IsZero() bool { return !a.IsOver && !a.IsRefused && a.Message == "" }
 
 // Ends reports whether the answer permits the removal of the Machine. node is the CordonedNode as it is now, or nil if that is unknown.
-func (a Attempt) Ends(request shutdown.Drain, node *corev1.Node) bool {
+func (a Attempt) Ends(request Drain, node *corev1.Node) bool {
 	keptCordon := a.CordonedNode == "" || node != nil && request.Cordon().IsOn(node)
 	return a.IsOver && !request.Started.IsZero() && a.Request.Equal(request.Started) && keptCordon
 }

@@ -1,0 +1,59 @@
+/*
+Copyright 2026 The 5-Spot Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package closing
+
+import (
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
+)
+
+// outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
+// reports an outage only after about a minute, and can be the first to reconnect.
+const outageLag = 2 * time.Minute
+
+// isShutOut reports whether an attempt has failed because the manager has no connection, or is forbidden. A slow or
+// overloaded API server does not count, because a drain that Cluster API has taken over cannot be cancelled.
+func (d *Drainer) isShutOut(cluster *clusterv1.Cluster, result workload.Result) bool {
+	hasNoConnection := d.Nodes.Clusters.Health(client.ObjectKeyFromObject(cluster)).IsDown
+	return result.Failed() && (hasNoConnection || apierrors.IsForbidden(result.Err))
+}
+
+// isCutOff reports whether Cluster API has reached a Cluster for long enough while the manager was shut out. With
+// endsWithoutDrain, it needs no such proof: the Machine is deleted anyway, so Cluster API's attempt can only save Pods.
+func isCutOff(cluster *clusterv1.Cluster, shutOutSince, now time.Time, endsWithoutDrain bool) bool {
+	switch {
+	case !conditions.IsTrue(cluster, clusterv1.ClusterRemoteConnectionProbeCondition):
+		return false
+	case endsWithoutDrain:
+		return true
+	case shutOutSince.IsZero():
+		return false
+	}
+
+	reachableSince := conditions.GetLastTransitionTime(cluster, clusterv1.ClusterRemoteConnectionProbeCondition).Time
+	return min(now.Sub(shutOutSince), now.Sub(reachableSince)) >= outageLag
+}
+
+func describeHandover(machine *clusterv1.Machine, cause string) string {
+	return "The manager cannot drain the Node of Machine " + machine.Name + ", so Cluster API drains it. That drain continues even if a window opens. " + cause
+}
