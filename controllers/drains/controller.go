@@ -84,8 +84,9 @@ func (r *Reconciler) SetupWithManager(_ context.Context, mgr ctrl.Manager, optio
 }
 
 func hasPendingStep(machine client.Object) bool {
-	isDraining := machine.GetDeletionTimestamp().IsZero() && shutdown.PoolRecordOf(machine).Stage == shutdown.Draining
-	return isDraining || isDrainedByClusterAPI(machine.(*clusterv1.Machine))
+	m := machine.(*clusterv1.Machine)
+	isOfPool := metav1.HasAnnotation(m.ObjectMeta, shutdown.PoolAnnotation) // A ScheduledMachine makes its own attempts.
+	return isOfPool && shutdown.StageOf(m) == shutdown.Draining || isDrainedByClusterAPI(m)
 }
 
 // Reconcile makes one attempt to drain the Node of one Machine, and stores the result on the Machine.

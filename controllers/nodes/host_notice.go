@@ -25,6 +25,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -54,9 +55,9 @@ func (r *Reconciler) noticeOf(objects inputs.Objects) notice {
 
 	now := r.Clock.Now()
 	plan, _ := objects.Plan()
-	notices := shutdown.ParseNotices(sm.Spec.ShutdownNotice)
+	notices := closing.ParseNotices(sm.Spec.ShutdownNotice)
 	announced, _ := time.Parse(time.RFC3339, objects.Machine.Annotations[announcedDrainAnnotation])
-	drain := shutdown.ForMachine(sm.Spec).NextDrain(plan, shutdown.StartOf(sm, objects.Machine).Time, now)
+	drain := closing.NextDrain(shutdown.ForMachine(sm.Spec), plan, shutdown.StartOf(sm, objects.Machine).Time, now)
 
 	isNoLongerPlanned := drain.IsZero() && announced.After(now)
 	if isNoLongerPlanned && isUnknown(plan.At(announced)) {

@@ -62,7 +62,7 @@ func (r *Reconciler) hasShutdownStep(machine *clusterv1.Machine) bool {
 
 func isDrainCancelled(machine *clusterv1.Machine) bool {
 	stage := shutdown.PoolRecordOf(machine).Stage
-	return !shutdown.DrainOf(machine).Started.IsZero() && stage != shutdown.Draining && stage != shutdown.Removing
+	return !shutdown.DrainOf(machine).Started.IsZero() && !stage.HasBegunToDrain()
 }
 
 // addPoolShutdown declares what the stage in the Machine's annotation asks for.
@@ -93,7 +93,7 @@ func (r *Reconciler) addPoolShutdown(ctx context.Context, sources declared.Sourc
 		in.Closing, in.CountsWork, in.JudgesWork = decide.Keep, true, true
 	case shutdown.Draining, shutdown.Removing:
 		in.Closing = decide.Keep
-	case shutdown.Notified, shutdown.Reopening:
+	case shutdown.Running, shutdown.Notified, shutdown.GracePeriod, shutdown.Reopening:
 	}
 }
 

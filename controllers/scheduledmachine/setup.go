@@ -115,7 +115,7 @@ func (r *Reconciler) SetupWithManager(ctx context.Context, mgr ctrl.Manager, opt
 	}
 
 	r.Nodes.NodeChanged = shutdown.CordonChanged
-	r.Nodes.Requests = index.MachinesOf(r.Client, func(m *clusterv1.Machine) bool { return !shutdown.DrainOf(m).Started.IsZero() })
+	r.Nodes.Requests = index.MachinesOf(r.Client, func(m *clusterv1.Machine) bool { return shutdown.StageOf(m) == shutdown.Draining })
 	return r.Nodes.Attach(c, r.actor.Writes.Workers)
 }
 

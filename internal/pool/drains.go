@@ -117,7 +117,7 @@ func describeDeadline(m *clusterv1.Machine) string {
 func drainingMachines(machines []clusterv1.Machine) (draining []*clusterv1.Machine) {
 	for i := range machines {
 		m := &machines[i]
-		if m.DeletionTimestamp.IsZero() && shutdown.PoolRecordOf(m).Stage == shutdown.Draining {
+		if shutdown.StageOf(m) == shutdown.Draining {
 			draining = append(draining, m)
 		}
 	}

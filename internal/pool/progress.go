@@ -146,12 +146,14 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 
 	kept := p.Replicas()
 	for i := range machines {
-		switch m, closing := &machines[i], shutdown.PoolRecordOf(&machines[i]); {
+		m := &machines[i]
+		record := shutdown.PoolRecordOf(m)
+		switch {
 		case !m.DeletionTimestamp.IsZero():
-		case closing.Stage == shutdown.Draining:
+		case record.Stage == shutdown.Draining:
 			kept--
-		case closing.Stage == shutdown.Reopening && closing.Problem != "":
-			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, closing.Problem))
+		case record.Stage == shutdown.Reopening && record.Problem != "":
+			stillClosed = cmp.Or(stillClosed, fmt.Sprintf("the shutdown taints cannot be removed from the Node of Machine %s: %s", m.Name, record.Problem))
 		case conditions.IsTrue(m, clusterv1.MachineReadyCondition):
 			progress.ReadyNodes++
 			progress.nodeNames = append(progress.nodeNames, m.Status.NodeRef.Name)

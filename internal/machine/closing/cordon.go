@@ -19,6 +19,7 @@ package closing
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -32,6 +33,17 @@ import (
 // cordonPatience is how long a drain silently waits for its cordon. Hundreds of Nodes can wait for theirs at once.
 const cordonPatience = time.Minute
 
+// requireCordon keeps the later steps from running until controllers/nodes has cordoned the Node. An evicted Pod could otherwise
+// return to it.
+func (a *attempt) requireCordon(context.Context) error {
+	if a.Skips.Pods || shutdown.DrainOf(a.Machine).Cordon().IsOn(a.visit.node) {
+		return nil
+	}
+
+	a.memory.cordonedSince = time.Time{}
+	return obstacle{fmt.Errorf("no Pod is evicted until the manager has cordoned Node %s", a.visit.node.Name)}
+}
+
 // NeedsCordon reports whether the manager evicts the Pods of a Machine whose drain has started.
 func NeedsCordon(ctx context.Context, c handover.ClusterAPI, cluster *clusterv1.Cluster, machine *clusterv1.Machine) bool {
 	return !SkipsOf(machine, v1alpha1.EmergencyReclaimEvent).Pods && c.WhoDrains(ctx, handover.RemovalOf(cluster, machine)) == handover.ByManager
@@ -39,17 +51,18 @@ func NeedsCordon(ctx context.Context, c handover.ClusterAPI, cluster *clusterv1.
 
 // awaitsCordon reports whether an attempt would be too early, because the cached Node has only just been found uncordoned.
 // It notes the cordon before the attempt waits for a worker, so that the waiting drains can share a list of Pods.
-func (d *Drainer) awaitsCordon(r DrainRequest, memory *round) bool {
-	match, _ := d.Nodes.Find(r.Machine) // The attempt reports an error.
+func (a *attempt) awaitsCordon() bool {
+	memory := a.memory
+	match, _ := a.drainer.Nodes.Find(a.Machine) // The attempt reports an error.
 	switch {
-	case r.Skips.Pods || match.Link < capi.Likely:
+	case a.Skips.Pods || match.Link < capi.Likely:
 		memory.uncordonedSince = time.Time{}
 		return false
-	case shutdown.DrainOf(r.Machine).Cordon().IsOn(match.Node):
+	case shutdown.DrainOf(a.Machine).Cordon().IsOn(match.Node):
 		memory.uncordonedSince, memory.cordonedSince = time.Time{}, cmp.Or(memory.cordonedSince, time.Now())
 		return false
 	}
 
-	memory.uncordonedSince, memory.cordonedSince = cmp.Or(memory.uncordonedSince, r.Now), time.Time{}
-	return r.Now.Sub(memory.uncordonedSince) < cordonPatience
+	memory.uncordonedSince, memory.cordonedSince = cmp.Or(memory.uncordonedSince, a.Now), time.Time{}
+	return a.Now.Sub(memory.uncordonedSince) < cordonPatience
 }

@@ -17,10 +17,9 @@ limitations under the License.
 package closing
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"time"
@@ -29,115 +28,71 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	capidrain "sigs.k8s.io/cluster-api/core/reconcilers/machine/drain"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-const (
-	// roundMemory is how long a round is kept after the last attempt of its drain.
-	roundMemory = 10 * time.Minute
-	// evictionTime is how long an attempt starts further evictions, so that slow answers do not keep its worker.
-	evictionTime = 5 * time.Second
-)
+// evictionTime is how long an attempt starts further evictions, so that slow answers do not keep its worker.
+const evictionTime = 5 * time.Second
 
-var errNotRequested = errors.New("it waits for its turn, because other evictions are slow")
+// maxEvictionReportBytes leaves half of a message for the volumes, however long the refusals of evictions are.
+const maxEvictionReportBytes = 2048
 
-var errNoLongerDue = errors.New("the drain is no longer due")
-
-// round requests the eviction of each Pod of a Node once, in as many attempts as that takes. Cluster API's package starts
-// every attempt with the same Pod, so slow answers would keep it from ever reaching the last Pods.
-//
-// The requests stay in series. Concurrent ones conflict under one disruption budget, and can pass a webhook that would
-// allow only one of them.
-type round struct {
-	// answers holds the result of each request of this round, and previous those of the round before.
-	answers, previous map[podKey]error
-	// failures holds the errors of the last attempt, and earlierFailures those of the attempt before.
-	failures, earlierFailures map[podKey]error
-	// isUnfinished is true if the last attempt had no time for some Pod.
-	isUnfinished bool
-	// shutOutSince is the time since which each attempt has had no connection or was forbidden, or zero.
-	shutOutSince time.Time
-	isConfirmed  bool
-	// uncordonedSince is the time since which the cached Node has lacked the cordon, or zero.
-	uncordonedSince time.Time
-	// cordonedSince is the time since which each check has found the cordon, or zero.
-	cordonedSince time.Time
-	witness       witness
-	// lostWork tells for each evicted Pod that has lost work whether it has been reported. A cached list can show it again.
-	lostWork map[podKey]bool
-	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
-	fewestPods   int
-	progressedAt time.Time
-}
-
-// podKey has the UID, because a StatefulSet reuses the name.
-type podKey struct {
-	name client.ObjectKey
-	uid  types.UID
-}
-
-func keyOf(pod client.Object) podKey {
-	return podKey{name: client.ObjectKeyFromObject(pod), uid: pod.GetUID()}
-}
-
-// drainKey identifies one drain of a Machine.
-type drainKey struct {
-	machine client.ObjectKey
-	started int64
-}
-
-// roundOf returns the memory of a Machine's drain.
-func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
-	key := drainKey{machine: client.ObjectKeyFromObject(machine), started: shutdown.DrainOf(machine).Started.Unix()}
-	r, found := d.rounds.Get(key)
-	if !found {
-		r = &round{lostWork: map[podKey]bool{}}
+// evictPods evicts the Pods that are next in the drain order. Cluster API's own drain package chooses them, so the same labels and
+// MachineDrainRules apply. It also runs after the timeout, so Pods are evicted even if the manager was down until then.
+func (a *attempt) evictPods(ctx context.Context) error {
+	if a.Skips.Pods {
+		return nil
 	}
-	d.rounds.Set(key, r, roundMemory)
-	return r
-}
 
-// confirm is like [DrainRequest.confirm], and bypasses the cache until the owner has confirmed the drain.
-func (r *round) confirm(request DrainRequest) error {
-	err := request.confirm(!r.isConfirmed)
-	r.isConfirmed = err == nil
-	return err
-}
-
-// confirm returns an error unless the owner confirms that the drain is still due.
-func (r DrainRequest) confirm(withoutCache bool) error {
-	isDue, err := r.Confirm(withoutCache)
-	if !isDue {
-		return fmt.Errorf("%w: %w", workload.ErrManagementCluster, cmp.Or(err, errNoLongerDue))
+	pods, err := a.visit.readWork(ctx, a.memory, a.hasTimedOut(a.found))
+	if err != nil {
+		return err
 	}
+	if len(pods.Pods()) > 0 {
+		if err := a.memory.confirm(a.DrainRequest); err != nil {
+			return err
+		}
+	}
+
+	a.found.running = a.visit.running(ctx, pods.PodDeleteList)
+	result := a.drainer.requestEvictions(ctx, a.visit, pods.PodDeleteList)
+	if !pods.isCurrent { // A list that still has a deleted Pod can also lack a new one, so the drain waits for a later list.
+		result.PodsDeletionTimestampSet = append(result.PodsDeletionTimestampSet, result.PodsNotFound...)
+	}
+	if pods.onlyReturned { // Their replacements would return too, so the drain ends as soon as their evictions are accepted.
+		result.PodsDeletionTimestampSet = nil
+	}
+
+	a.noteEvictions(ctx, pods.Pods(), result)
 	return nil
 }
 
-// noteAccess updates shutOutSince, and returns it.
-func (r *round) noteAccess(isShutOut bool, now time.Time) time.Time {
-	if isShutOut {
-		r.shutOutSince = cmp.Or(r.shutOutSince, now)
-	} else {
-		r.shutOutSince = time.Time{}
-	}
-	return r.shutOutSince
+// noteEvictions adds the Pods that remain after the evictions to the findings.
+func (a *attempt) noteEvictions(ctx context.Context, pods []*corev1.Pod, result capidrain.EvictionResult) {
+	found, failures := &a.found, a.memory.failures
+	found.podsAreGone = result.DrainCompleted()
+	found.awaited = result.PodsToWaitCompletedNow
+	found.unevictable = a.memory.unevictable(pods)
+	found.IsRefused = slices.ContainsFunc(slices.Collect(maps.Values(failures)), isRefusal)
+
+	// Nothing announces that a budget allows the next eviction, or that the Pod of an unreachable Node may be skipped.
+	waitsOnlyForStops := slices.ContainsFunc(result.PodsDeletionTimestampSet, isInGracePeriod) && len(failures) == 0 && !found.isNodeUnreachable
+	found.isFollowed = waitsOnlyForStops && a.drainer.follow(ctx, a.visit, result.PodsDeletionTimestampSet)
+
+	started := metav1.NewTime(shutdown.DrainOf(a.Machine).Started)
+	found.podReport = status.Shorten(result.ConditionMessage(started), maxEvictionReportBytes)
+	found.addObstacle(found.podReport)
 }
 
-// nextDelay returns the delay before the next attempt. It starts at a second whenever a Pod has left, because most Pods
-// stop within seconds, and a budget then soon allows the next eviction.
-func (r *round) nextDelay(pods int, now time.Time) time.Duration {
-	if r.progressedAt.IsZero() || pods < r.fewestPods {
-		r.fewestPods, r.progressedAt = pods, now
-	}
-	return min(time.Second+now.Sub(r.progressedAt)/3, PollInterval)
+// isInGracePeriod reports whether an evicted Pod still has time to stop. Its deletionTimestamp is the end of that time,
+// and is missing if this attempt has evicted it. The kubelet gets one more interval to remove the Pod.
+func isInGracePeriod(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp == nil || time.Since(pod.DeletionTimestamp.Time) < PollInterval && !awaitsOnlyFinalizers(pod)
 }
 
 // evictionRequest is the eviction of one Pod. listedIn is the resource version of the list that had the Pod.
@@ -192,54 +147,6 @@ func (v visit) walkEvictions(ctx context.Context, pods *capidrain.PodDeleteList,
 	helper := *v.helper
 	helper.RemoteClient = evictingClient{Client: v.remote, evict: evict}
 	return helper.EvictPods(ctx, pods)
-}
-
-// beginAttempt continues an unfinished round, or starts the next one.
-func (r *round) beginAttempt() {
-	if !r.isUnfinished {
-		r.previous, r.answers = r.answers, map[podKey]error{}
-	}
-	r.isUnfinished = false
-	r.earlierFailures, r.failures = r.failures, map[podKey]error{}
-}
-
-// unevictable returns those of the Pods whose eviction was refused in the last attempt, or has failed in the last two.
-func (r *round) unevictable(pods []*corev1.Pod) (stuck []*corev1.Pod) {
-	for _, pod := range pods {
-		failure := r.failures[keyOf(pod)]
-		hasFailedTwice := failure != nil && r.earlierFailures[keyOf(pod)] != nil
-		if isRefusal(failure) || hasFailedTwice {
-			stuck = append(stuck, pod)
-		}
-	}
-	return stuck
-}
-
-// evict returns the latest answer for a Pod. It sends a request only if this round has sent none, and ctx is not done.
-func (r *round) evict(ctx context.Context, sender eviction.Client, request evictionRequest) error {
-	key := keyOf(request.pod)
-	if answer, found := r.answers[key]; found {
-		return answer
-	}
-
-	if ctx.Err() != nil {
-		r.isUnfinished = true
-		if answer, found := r.previous[key]; found {
-			return answer
-		}
-		return errNotRequested
-	}
-
-	// The request has its own timeout, so that the last one of an attempt is not cut off.
-	requestCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), connections.RequestTimeout)
-	defer cancel()
-	sent := time.Now()
-	r.answers[key] = sender.Send(requestCtx, request.pod, request.body)
-	if r.answers[key] == nil {
-		r.witness = witness{uid: key.uid, evictedAt: sent, listedIn: request.listedIn}
-		r.noteEviction(request.pod)
-	}
-	return r.answers[key]
 }
 
 // refusal matches the answer of a disruption budget, several budgets, a webhook or an admission policy. Their status codes

@@ -17,6 +17,7 @@ limitations under the License.
 package closing
 
 import (
+	"context"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -24,12 +25,52 @@ import (
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/handover"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 // outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
 // reports an outage only after about a minute, and can be the first to reconnect.
 const outageLag = 2 * time.Minute
+
+// handOverAtOnce returns true if the drain belongs to Cluster API from the start. The report then permits the deletion of the Machine,
+// unless Cluster API would skip that drain.
+func (a *attempt) handOverAtOnce(ctx context.Context) (DrainReport, bool) {
+	switch a.drainer.WhoDrains(ctx, handover.RemovalOf(a.Cluster, a.Machine)) {
+	case handover.ByClusterAPI:
+		return a.leftToClusterAPI(), true
+	case handover.AfterNodeLookup:
+		obstacle := "Cluster API has not found the Node yet, and would skip the pre-drain hook and the drain: check the connection to Cluster " + a.Cluster.Name
+		return a.judge(findings{DrainReport: DrainReport{Obstacle: obstacle, RetryAfter: PollInterval}}), true
+	default:
+		return DrainReport{}, false
+	}
+}
+
+// handOverIfCutOff returns the report of the attempt, unless only Cluster API can reach the Node.
+func (a *attempt) handOverIfCutOff(ctx context.Context, report DrainReport, result workload.Result) DrainReport {
+	if report.Postponed {
+		return report
+	}
+
+	shutOutSince := a.memory.noteAccess(a.drainer.isShutOut(a.Cluster, result), a.Now)
+	endsWithoutDrain := report.IsOver && result.Failed() && report.Progress.Stop.Deadline.IsZero()
+	removal := handover.RemovalOf(a.Cluster, a.Machine)
+	removal.IsCutOff = isCutOff(a.Cluster, shutOutSince, a.Now, endsWithoutDrain)
+	if !removal.IsCutOff || a.drainer.WhoDrains(ctx, removal) != handover.ByClusterAPI {
+		return report
+	}
+
+	left := a.leftToClusterAPI()
+	left.LostWork = report.LostWork
+	left.Handover = describeHandover(a.Machine, report.Obstacle)
+	return left
+}
+
+func (a *attempt) leftToClusterAPI() DrainReport {
+	return DrainReport{IsOver: true, IsLeftToClusterAPI: true, Progress: shutdown.DrainOf(a.Machine)}
+}
 
 // isShutOut reports whether an attempt has failed because the manager has no connection, or is forbidden. A slow or
 // overloaded API server does not count, because a drain that Cluster API has taken over cannot be cancelled.

@@ -41,7 +41,7 @@ type Running struct {
 // workers for each cluster.
 func (d *Drainer) FindRunning(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine) Running {
 	var running Running
-	d.attempt(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
+	d.visitNode(ctx, d.Nodes.DoAtOnce, cluster, machine, func(ctx context.Context, v visit) error {
 		pods, err := v.readUnskipped(ctx, time.Now())
 		if err == nil {
 			running = v.running(ctx, pods)

@@ -32,6 +32,20 @@ import (
 // namedVolumes limits how many volumes a message names.
 const namedVolumes = 20
 
+// checkVolumes finds out whether a volume is still attached to the Node. Deleting its host could corrupt that volume.
+func (a *attempt) checkVolumes(ctx context.Context) error {
+	if a.Skips.Volumes {
+		return nil
+	}
+
+	attached, err := a.visit.describeAttachedVolumes(ctx)
+	a.found.volumesAreDetached = attached == "" && err == nil
+	a.found.hasVolumes = attached != ""
+	a.found.volumesErr = err
+	a.found.addObstacle(attached)
+	return nil
+}
+
 // describeAttachedVolumes names the volumes that are still attached to the Node, or returns "". Like Cluster API, it
 // ignores the volumes of an unreachable Node and of the Pods that the drain skips, because they never detach.
 func (v visit) describeAttachedVolumes(ctx context.Context) (string, error) {

@@ -18,6 +18,7 @@ package shutdown
 
 import (
 	"testing"
+	"time"
 
 	. "github.com/onsi/gomega"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -44,4 +45,11 @@ func TestWithTimeoutsLimitsOnlyTheWaitsThatTheUserLimits(t *testing.T) {
 			NodeDrainTimeoutSeconds: &row.drainSeconds, NodeVolumeDetachTimeoutSeconds: &row.volumeSeconds,
 		}), "%+v", row)
 	}
+}
+
+func TestOnlyAScheduledMachineHasAGracePeriodByDefault(t *testing.T) {
+	g := NewWithT(t)
+	g.Expect(ForMachine(v1alpha1.ScheduledMachineSpec{}).GracePeriod).To(Equal(5 * time.Minute))
+	g.Expect(ForMachine(v1alpha1.ScheduledMachineSpec{GracefulShutdownTimeout: "0s"}).GracePeriod).To(BeZero())
+	g.Expect(ForPool(v1alpha1.ScheduledPoolSpec{}).GracePeriod).To(BeZero())
 }

@@ -16,7 +16,12 @@ limitations under the License.
 
 package shutdown
 
-import "time"
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+)
 
 // Stage is how far the closing of a Machine has progressed. A pool stores these values in its [PoolRecord].
 type Stage string
@@ -39,34 +44,24 @@ const (
 	Removing Stage = "Removing"
 	// Reopening means that a pool keeps the Machine after all. First the taints are removed, and then the record.
 	Reopening Stage = "Reopening"
-	// Idle and Expired end a grace period.
-	Idle    Stage = "Idle"
-	Expired Stage = "Expired"
 )
 
-// Progress is what is known about one shutdown.
-type Progress struct {
-	// Since is the start of the grace period, or zero if it has not started. It starts when the manager first sees
-	// that the Machine is no longer scheduled.
-	Since time.Time
-	// Idle is true if the Node is known to run no Pods that delay the shutdown.
-	Idle bool
-}
-
-// At returns the stage of a shutdown, and the time at which that stage ends at the latest. The time is zero if
-// there is no such limit.
-func (p Policy) At(progress Progress, now time.Time) (Stage, time.Time) {
-	end := progress.Since.Add(p.GracePeriod)
+// StageOf returns the stage that is stored on a Machine. A ScheduledMachine stores only the starts of the grace period and of
+// the drain, so its Machine counts as Running during a notice, and as in the GracePeriod while it waits for an idle Node.
+func StageOf(machine *clusterv1.Machine) Stage {
 	switch {
-	case progress.Since.IsZero():
-		return Running, time.Time{}
-	case !now.Before(end):
-		return Expired, time.Time{}
-	case !p.WhenIdle:
-		return GracePeriod, end
-	case progress.Idle:
-		return Idle, time.Time{}
+	case !machine.DeletionTimestamp.IsZero():
+		return Removing
+	case metav1.HasAnnotation(machine.ObjectMeta, PoolAnnotation):
+		return PoolRecordOf(machine).Stage
+	case !DrainOf(machine).Started.IsZero():
+		return Draining
+	case metav1.HasAnnotation(machine.ObjectMeta, v1alpha1.ShutdownSinceAnnotation):
+		return GracePeriod
 	default:
-		return WaitingForIdle, end
+		return Running
 	}
 }
+
+// HasBegunToDrain reports whether the stage is Draining, or the one that follows it.
+func (s Stage) HasBegunToDrain() bool { return s == Draining || s == Removing }

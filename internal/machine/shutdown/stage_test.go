@@ -17,47 +17,36 @@ limitations under the License.
 package shutdown
 
 import (
-	"cmp"
 	"testing"
 	"time"
 
 	. "github.com/onsi/gomega"
-
-	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 )
 
 var noon = time.Date(2026, 12, 1, 12, 0, 0, 0, time.UTC)
 
-func TestPolicyReturnsStageAndDeadlineForBothKinds(t *testing.T) {
-	busy, idle := Progress{Since: noon}, Progress{Since: noon, Idle: true}
+func TestStageOfReadsWhatEitherOwnerHasStored(t *testing.T) {
+	type setter = func(*metav1.ObjectMeta)
+	inGracePeriod, draining := Start{Time: noon}.SetOn, Drain{Started: noon}.SetOn
+	deleted := func(m *metav1.ObjectMeta) { m.DeletionTimestamp = &metav1.Time{Time: noon} }
+	ofPool := func(stage Stage) setter { return PoolRecord{Stage: stage}.SetOn }
 	for name, row := range map[string]struct {
-		grace      string
-		whenIdle   bool
-		progress   Progress
-		minutes    time.Duration
-		want, pool string // pool is the expected stage for a pool's Machine, if that differs from want.
+		stored []setter
+		want   Stage
 	}{
-		"no shutdown has started":               {grace: "1h", want: ""},
-		"the default grace period":              {progress: busy, want: "GracePeriod until 12:05", pool: "Expired"},
-		"a grace period of 0s":                  {grace: "0s", whenIdle: true, progress: busy, want: "Expired"},
-		"an idle Node without shutdownWhenIdle": {grace: "1h", progress: idle, minutes: 59, want: "GracePeriod until 13:00"},
-		"an idle Node with shutdownWhenIdle":    {grace: "1h", whenIdle: true, progress: idle, want: "Idle"},
-		"a busy Node with shutdownWhenIdle":     {grace: "1h", whenIdle: true, progress: busy, want: "Closing until 13:00"},
-		"a busy Node after the grace period":    {grace: "1h", whenIdle: true, progress: busy, minutes: 60, want: "Expired"},
+		"nothing":                             {nil, Running},
+		"a host's grace period":               {[]setter{inGracePeriod}, GracePeriod},
+		"a host's drain":                      {[]setter{inGracePeriod, draining}, Draining},
+		"a pool's wait for an idle Node":      {[]setter{ofPool(WaitingForIdle)}, WaitingForIdle},
+		"a drain that its pool has cancelled": {[]setter{draining, ofPool(Reopening)}, Reopening},
+		"a deletion during a drain":           {[]setter{draining, ofPool(Draining), deleted}, Removing},
 	} {
-		t.Run(name, func(t *testing.T) {
-			describe := func(p Policy) string {
-				stage, deadline := p.At(row.progress, noon.Add(row.minutes*time.Minute))
-				if deadline.IsZero() {
-					return string(stage)
-				}
-				return string(stage) + " until " + deadline.Format("15:04")
-			}
-			g := NewWithT(t)
-			g.Expect(describe(ForMachine(v1alpha1.ScheduledMachineSpec{GracefulShutdownTimeout: row.grace, ShutdownWhenIdle: row.whenIdle}))).
-				To(Equal(row.want), "ScheduledMachine")
-			g.Expect(describe(ForPool(v1alpha1.ScheduledPoolSpec{GracefulShutdownTimeout: row.grace, ShutdownWhenIdle: row.whenIdle}))).
-				To(Equal(cmp.Or(row.pool, row.want)), "ScheduledPool")
-		})
+		machine := &clusterv1.Machine{}
+		for _, set := range row.stored {
+			set(&machine.ObjectMeta)
+		}
+		NewWithT(t).Expect(StageOf(machine)).To(Equal(row.want), name)
 	}
 }

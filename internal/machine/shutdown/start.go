@@ -58,5 +58,5 @@ func setTime(o *metav1.ObjectMeta, annotation string, t time.Time) {
 // grace period or the drain has started.
 func HasBegun(sm *v1alpha1.ScheduledMachine, machine *clusterv1.Machine) bool {
 	o := inputs.Objects{ScheduledMachine: sm, Machine: machine}
-	return o.Going() || !DrainOf(machine).Started.IsZero()
+	return o.Going() || StageOf(machine) == Draining
 }

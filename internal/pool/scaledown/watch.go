@@ -40,11 +40,11 @@ func MachineChanged() predicate.Predicate {
 		UpdateFunc: func(e event.UpdateEvent) bool {
 			before := e.ObjectOld.(*clusterv1.Machine)
 			after := e.ObjectNew.(*clusterv1.Machine)
-			stage, _ := handover.WaitOf(shutdown.Policy{}, after, time.Time{})
+			wait, _ := handover.WaitOf(shutdown.Policy{}, after, time.Time{})
 			nodeLookupEnded := capi.IsNodeUnknown(before) && !capi.IsNodeUnknown(after)
 			state := shutdown.PoolRecordOf(after)
 			awaitsJudgment := capi.IsDrainBlocked(before) || state.TimedOut != "" || state.Stage == shutdown.Draining
-			hasDeadline := isShuttingDown(after) && stage != handover.Other
+			hasDeadline := isShuttingDown(after) && wait != handover.Other
 			markChanged := metav1.HasAnnotation(before.ObjectMeta, clusterv1.DeleteMachineAnnotation) != metav1.HasAnnotation(after.ObjectMeta, clusterv1.DeleteMachineAnnotation)
 			return markChanged || nodeLookupEnded || awaitsJudgment || hasDeadline
 		},

@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 )
 
 // ScaleDownNotice is a coming scale-down whose shutdown notice has begun.
@@ -37,7 +37,7 @@ type ScaleDownNotice struct {
 }
 
 // Notices returns the shutdown notices of all schedules.
-func (t Target) Notices() (all shutdown.Notices) {
+func (t Target) Notices() (all closing.Notices) {
 	for _, s := range slices.Concat(t.Sources, t.Superseded) {
 		all = all.Union(s.Notices)
 	}
@@ -73,7 +73,7 @@ func findRemovals(d Decision, replicas int32) (removals []ScaleDownNotice, nextN
 	nextDecision := cmp.Or(d.Until(), d.in.Now)
 	in := Input{State: d.State, Sources: d.in.Sources, Now: d.in.Now}
 	in.State.Replicas = replicas
-	for range shutdown.MaxTransitions {
+	for range closing.MaxTransitions {
 		canShrinkLater := replicas > 0 && !in.Now.IsZero()
 		if !canShrinkLater || notices[0].Start(in.Now).After(nextDecision) {
 			break

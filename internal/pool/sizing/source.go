@@ -27,6 +27,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/codec"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -53,7 +54,7 @@ type Source struct {
 	// TakeOver is true if the schedule applies even if a tool writes the size.
 	TakeOver bool
 	shutdown.Policy
-	Notices shutdown.Notices
+	Notices closing.Notices
 	// requestedDrainTimeout is the nodeDrainTimeout of the override that is in effect, or zero.
 	requestedDrainTimeout time.Duration
 
@@ -115,7 +116,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		OnlyRaises:     sp.Spec.Outside == v1alpha1.PoolSize{},
 		TakeOver:       sp.Spec.TakeOver,
 		Policy:         shutdown.ForPool(sp.Spec),
-		Notices:        shutdown.ParseNotices(sp.Spec.ShutdownNotice),
+		Notices:        closing.ParseNotices(sp.Spec.ShutdownNotice),
 		Revision:       revisionOf(versions),
 		versions:       versions,
 		created:        sp.CreationTimestamp.Time,

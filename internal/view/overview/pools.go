@@ -33,6 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
@@ -223,7 +224,7 @@ func (b *builder) forecastPool(item *Item, d sizing.Decision, obstacle *sizing.O
 
 	// If nothing changes within the week, a limited search finds a later change.
 	then, waited := d, false
-	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || (item.NextChange == nil && i < shutdown.MaxTransitions)); i++ {
+	for i, more := 0, true; more && (then.Time().Sub(b.Now) < week || (item.NextChange == nil && i < closing.MaxTransitions)); i++ {
 		size := then.ExpectedSize()
 		next := step{from: then.Time(), min: size.Min, max: size.Max}
 		if !then.Target.Own && !then.IsAwake {

@@ -36,6 +36,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/tolerations"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/declared"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -205,7 +206,7 @@ func (p *Preview) listTaintsOfNewNode() {
 func (p *Preview) addNotice(entries []string, policy shutdown.Policy) {
 	p.Notices = situation.Notices(entries)
 	plan, _ := schedule.NewPlan(p.planInputs, nil) // The schedule has already been validated.
-	if warning := shutdown.ParseNotices(entries).WholeWindowWarning(policy, plan, p.At); warning != "" {
+	if warning := closing.ParseNotices(entries).WholeWindowWarning(policy, plan, p.At); warning != "" {
 		p.Notes = append(p.Notes, warning+".")
 	}
 }

@@ -93,8 +93,7 @@ func drainsToReach(replicas int32, machines []clusterv1.Machine, scaledAway []*c
 	var chosen, others []Drain
 	for i := range machines {
 		m := &machines[i]
-		stage := shutdown.PoolRecordOf(m).Stage
-		if !m.DeletionTimestamp.IsZero() || stage == shutdown.Draining || stage == shutdown.Removing {
+		if shutdown.StageOf(m).HasBegunToDrain() {
 			isOfOthers := !m.DeletionTimestamp.IsZero() && replicas > 0 && !slices.Contains(scaledAway, m)
 			chosen = append(chosen, Drain{Machine: m, IsOfOthers: isOfOthers})
 		} else {

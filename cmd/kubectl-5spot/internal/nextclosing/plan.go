@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/scaledown"
@@ -68,9 +69,9 @@ func OfHost(objects inputs.Objects, now time.Time) (Plan, bool) {
 	case schedule.Gone:
 		drain = cmp.Or(shutdown.DrainOf(machine).Started, now)
 	case schedule.Off:
-		drain = cmp.Or(shutdown.DrainOf(machine).Started, shutdown.ForMachine(sm.Spec).NextDrain(hours, objects.ShutdownSince(), now))
+		drain = cmp.Or(shutdown.DrainOf(machine).Started, closing.NextDrain(shutdown.ForMachine(sm.Spec), hours, objects.ShutdownSince(), now))
 	default:
-		drain = shutdown.ForMachine(sm.Spec).NextDrain(hours, time.Time{}, now)
+		drain = closing.NextDrain(shutdown.ForMachine(sm.Spec), hours, time.Time{}, now)
 	}
 	if drain.IsZero() {
 		return Plan{}, false

@@ -26,7 +26,7 @@ import (
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 )
 
@@ -136,7 +136,7 @@ func describeTaints(node *corev1.Node, declared Declaration, frozen bool) []Tain
 
 // Notices describes each entry of shutdownNotice.
 func Notices(entries []string) (lines []string) {
-	for _, n := range shutdown.ParseNotices(entries) {
+	for _, n := range closing.ParseNotices(entries) {
 		lines = append(lines, fmt.Sprintf("%s before its drain, a Node gets %s:NoSchedule.", n, n.Key()))
 	}
 	return lines

@@ -104,7 +104,7 @@ func UpdatedMachine(s state.Snapshot) *clusterv1.Machine {
 // markIfKept records that a window cancels a drain that the status has reported as overdue.
 func markIfKept(s state.Snapshot, m *clusterv1.Machine) {
 	sm := s.ScheduledMachine
-	wasOverdue := !shutdown.DrainOf(s.Machine).Started.IsZero() && outcome.IsOverdue(sm.Status.Outcome, v1alpha1.HostNotDeletedReason)
+	wasOverdue := shutdown.StageOf(s.Machine) == shutdown.Draining && outcome.IsOverdue(sm.Status.Outcome, v1alpha1.HostNotDeletedReason)
 	if wasOverdue && s.IsScheduledToRun() {
 		shutdown.MarkKept(&m.ObjectMeta, s.Machine, conditions.GetMessage(sm, v1alpha1.MachineReadyCondition))
 	}
@@ -122,10 +122,10 @@ func unblockDeletion(s state.Snapshot, m *clusterv1.Machine, owned *fieldpath.Se
 	}
 
 	// A changed annotation makes Cluster API reconcile the Machine, and notice the timeout.
-	stage := state.DeletionProgressOf(m)
-	hasTimedOut := !stage.WakeAt.IsZero() && !stage.WakeAt.After(s.RealNow)
+	deletion := state.DeletionProgressOf(m)
+	hasTimedOut := !deletion.WakeAt.IsZero() && !deletion.WakeAt.After(s.RealNow)
 	if hasTimedOut {
-		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, stage.Reason)
+		metav1.SetMetaDataAnnotation(&m.ObjectMeta, v1alpha1.BoundPassedAnnotation, deletion.Reason)
 	}
 }
 

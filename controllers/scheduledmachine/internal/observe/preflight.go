@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/providers"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledmachine/internal/state"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -89,7 +90,7 @@ func noticeWarning(s state.Snapshot) string {
 		return ""
 	}
 	plan, _ := s.Inputs.Plan()
-	return shutdown.ParseNotices(spec.ShutdownNotice).WholeWindowWarning(shutdown.ForMachine(spec), plan, s.Now)
+	return closing.ParseNotices(spec.ShutdownNotice).WholeWindowWarning(shutdown.ForMachine(spec), plan, s.Now)
 }
 
 // NextMachine returns the builder for the next Machine and its objects.

@@ -52,7 +52,7 @@ type DeletionProgress struct {
 	// Reason is the reason of the Machine's Deleting condition.
 	Reason      string
 	Description string
-	// Started and TimesOut are the start time and the deadline of the stage. They are zero if unknown.
+	// Started and TimesOut are the start time and the deadline of the step. They are zero if unknown.
 	Started, TimesOut time.Time
 	// WakeAt is the time at which to annotate the Machine, so that Cluster API reconciles it and notices that
 	// the drain or volume detach timeout has expired. While a workload cluster is unreachable, Cluster API backs
@@ -66,7 +66,7 @@ type DeletionProgress struct {
 // of other clusters.
 const clockSkewMargin, wakeJitter = 5 * time.Second, 30 * time.Second
 
-// DeletionProgressOf derives the current deletion stage from a Machine's status. The times in the result are
+// DeletionProgressOf derives the current step of a deletion from a Machine's status. The times in the result are
 // based on the clock of the Cluster API manager.
 func DeletionProgressOf(machine *clusterv1.Machine) DeletionProgress {
 	if annotations.HasPaused(machine) {

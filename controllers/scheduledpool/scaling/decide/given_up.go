@@ -26,12 +26,8 @@ import (
 
 // The Pods that a drain deletes after its timeout are lost before their Machine is removed, and even if it then stays.
 
-func isBeingRemoved(stage shutdown.Stage) bool {
-	return stage == shutdown.Draining || stage == shutdown.Removing
-}
-
 func (m Member) hasGivenUpPods() bool {
-	return isBeingRemoved(m.Stage) && len(shutdown.DrainOf(m.Machine).Stop.GivenUp) > 0
+	return m.Stage.HasBegunToDrain() && len(shutdown.DrainOf(m.Machine).Stop.GivenUp) > 0
 }
 
 // membersThatGaveUpPods returns the Machines whose running drain has deleted Pods, sorted by name.
@@ -58,7 +54,7 @@ func (o *Observed) pendingLossOfDrains() *metav1.Condition {
 // LossOfAbandonedDrain returns the Pods that a drain has given up, if the step cancels that drain or starts it again. No
 // scale-down will then report them.
 func (d Step) LossOfAbandonedDrain(m Member) shutdown.Loss {
-	continues := isBeingRemoved(d.Shutdowns[m.Machine.Name].Stage) && !slices.Contains(d.NewDrains, m.Machine.Name)
+	continues := d.Shutdowns[m.Machine.Name].Stage.HasBegunToDrain() && !slices.Contains(d.NewDrains, m.Machine.Name)
 	if continues || !m.hasGivenUpPods() {
 		return shutdown.Loss{}
 	}

@@ -35,7 +35,7 @@ func (o *Observed) updateKept(d Step, m *clusterv1.Machine, desired *metav1.Obje
 	}
 
 	state := shutdown.PoolRecordOf(m)
-	isCancelled := state.Stage == shutdown.Draining && !isBeingRemoved(d.Shutdowns[m.Name].Stage)
+	isCancelled := state.Stage == shutdown.Draining && !d.Shutdowns[m.Name].Stage.HasBegunToDrain()
 	isWanted := o.IsScheduled() && d.Excess() == 0 // Otherwise, a user has ended the drain.
 	switch {
 	case isCancelled && isWanted && isOverdue(m, state, realNow):

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 )
@@ -50,7 +51,7 @@ func (o *Observed) withNotices(d Step) Step {
 
 // withNotice adds a notice to the stage that shutdownWhenIdle has chosen for a Machine, if any.
 func withNotice(s shutdown.PoolRecord, drain time.Time, notices []string) shutdown.PoolRecord {
-	s.Stage = cmp.Or(s.Stage, shutdown.Notified)
+	s.Stage = cmp.Or(s.Stage, closing.Next(closing.Facts{Notices: notices}))
 	s.Drain = drain.UTC().Truncate(time.Second)
 	s.Notices = notices
 	return s

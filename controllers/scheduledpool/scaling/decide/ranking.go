@@ -82,7 +82,7 @@ const (
 	draining
 	drainingEarly
 	unusableAtRemoval
-	closing
+	waitingForIdle
 	notified
 	unusable
 	counted
@@ -115,7 +115,7 @@ func (m Member) rank(why purpose) rank {
 	case why == forRemoval && m.isUnusable(): // For taints, the earlier choice wins, so that a short outage moves none.
 		return unusableAtRemoval
 	case m.Stage == shutdown.WaitingForIdle:
-		return closing
+		return waitingForIdle
 	case len(m.Notices) > 0:
 		return notified
 	case m.isUnusable():

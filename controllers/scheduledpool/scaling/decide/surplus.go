@@ -25,6 +25,7 @@ import (
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
@@ -49,6 +50,9 @@ type surplusPlan struct {
 
 // planSurplus closes the surplus Machines, least busy first. It drains those whose grace period has ended, and the
 // idle ones, whose volumes may not have detached yet. It marks the drained ones for deletion if removeIdle is true.
+//
+// The controller stores the planned stages on the Machines. controllers/drains answers the stage Draining with its attempts, and
+// [Observed.continueGracePeriod] lowers the replicas once the marks are visible.
 func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplusPlan {
 	why := forTaints
 	if d.IsDraining() || removeIdle && slices.ContainsFunc(members, Member.isIdle) {
@@ -76,10 +80,12 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 	undrainedMark := firstUndrainedMark(members)
 	for i, m := range members {
 		isDue := i < overdue && (mayStartDrain || m.Stage == shutdown.Draining)
-		leavesEarly := removeIdle && m.isIdle() || m.isDrainedEarly()
-		needsDrain := isDue || leavesEarly
+		stage := closing.Next(closing.Facts{
+			IsSurplus: i < surplus, GracePeriodIsOver: isDue,
+			WaitsForIdle: d.Policy().WhenIdle, IsIdle: removeIdle && m.isIdle() || m.isDrainedEarly(),
+		})
 
-		mayGo := needsDrain && removeIdle && m.isDrained()
+		mayGo := stage == shutdown.Draining && removeIdle && m.isDrained()
 		if mayGo && undrainedMark != "" && undrainedMark < m.Machine.Name {
 			mayGo = false
 			plan.obstacle = "Drained Machines are kept, because Cluster API would first delete Machine " + undrainedMark + ", which has the annotation " + clusterv1.DeleteMachineAnnotation
@@ -89,7 +95,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 		switch {
 		case counting && m.ranksByPods():
 			next = m.countRequest(o.Now)
-		case i >= surplus:
+		case stage == shutdown.Running:
 			if m.Problem != "" {
 				plan.waitingFor = cmp.Or(plan.waitingFor, m.describeWait())
 			}
@@ -97,7 +103,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 		case m.Stage == shutdown.Removing || mayGo: // The Node keeps its taints until the drain.
 			next = shutdown.PoolRecord{Stage: shutdown.Removing, Since: m.Since, Drain: m.Drain, Notices: m.Notices, IsEarly: m.IsEarly, Attempt: m.Attempt}
 			plan.unmarked--
-		case o.ManagerDrains && needsDrain:
+		case stage == shutdown.Draining && o.ManagerDrains:
 			next = drainStage(d, m, !isDue)
 			if m.Stage != shutdown.Draining || m.needsRequest {
 				plan.newDrains = append(plan.newDrains, m.Machine.Name)

@@ -25,6 +25,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/kinds"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
@@ -96,14 +97,14 @@ func describeCoveringNotices(found targets.Result, start time.Time) []string {
 		}
 		warnings = append(warnings, fmt.Sprintf("Pods without a toleration for %s cannot start on the booked Nodes of %s, "+
 			"because its shutdown notice covers the whole Booking. Book for more than %s, and add the time in which Pods must start",
-			longest.Key(), t, shutdown.Notice(time.Duration(longest)-policy.GracePeriod)))
+			longest.Key(), t, closing.Notice(time.Duration(longest)-policy.GracePeriod)))
 	}
 	return warnings
 }
 
-func shutdownOf(t *targets.Target) (shutdown.Notices, shutdown.Policy) {
+func shutdownOf(t *targets.Target) (closing.Notices, shutdown.Policy) {
 	if t.Machine != nil {
-		return shutdown.ParseNotices(t.Machine.Spec.ShutdownNotice), shutdown.ForMachine(t.Machine.Spec)
+		return closing.ParseNotices(t.Machine.Spec.ShutdownNotice), shutdown.ForMachine(t.Machine.Spec)
 	}
 	return t.Decision.Target.Notices(), t.Decision.Policy()
 }
@@ -112,7 +113,7 @@ func shutdownOf(t *targets.Target) (shutdown.Notices, shutdown.Policy) {
 func lastDrain(t *targets.Target, policy shutdown.Policy, start time.Time) time.Time {
 	var last time.Time
 	for _, plan := range t.Plans() {
-		drain := policy.NextDrain(plan, time.Time{}, start)
+		drain := closing.NextDrain(policy, plan, time.Time{}, start)
 		if drain.IsZero() {
 			return drain
 		}

@@ -34,7 +34,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/scheduled"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/selection"
 	"github.com/5spot/cluster-api-addon-provider-5spot/cmd/kubectl-5spot/internal/situation"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/bookings"
@@ -174,7 +174,7 @@ func explainNotice(target scheduled.Target, plan *schedule.Plan) []situation.Ans
 		return nil
 	}
 	a := situation.Answer{Says: "The schedule has a shutdown notice.", Because: situation.Notices(target.Notices)}
-	if warning := shutdown.ParseNotices(target.Notices).WholeWindowWarning(target.Shutdown, plan, time.Now()); warning != "" {
+	if warning := closing.ParseNotices(target.Notices).WholeWindowWarning(target.Shutdown, plan, time.Now()); warning != "" {
 		a.Because = append(a.Because, warning+".")
 	}
 	return []situation.Answer{a}

@@ -207,12 +207,12 @@ func predictOverdueDrain(objects inputs.Objects, terminating *clusterv1.Machine,
 	spec := sm.Spec
 	spec.NodeDrainTimeout = cmp.Or(schedule.OverrideInEffect(now, objects.Override, objects.SharedOverride).NodeDrainTimeout, spec.NodeDrainTimeout)
 	terminating.Spec.Deletion = shutdown.TimeoutsOf(spec).SetOn(terminating.Spec.Deletion)
-	stage, _ := handover.WaitOf(shutdown.ForMachine(spec), terminating, now)
-	if overdueLosses[stage] == "" {
+	wait, _ := handover.WaitOf(shutdown.ForMachine(spec), terminating, now)
+	if overdueLosses[wait] == "" {
 		return unpauseEffect{}
 	}
 
-	message := fmt.Sprintf("ScheduledMachine %s of Cluster %s loses its Machine: %s", sm.Name, sm.Spec.ClusterName, overdueLosses[stage])
+	message := fmt.Sprintf("ScheduledMachine %s of Cluster %s loses its Machine: %s", sm.Name, sm.Spec.ClusterName, overdueLosses[wait])
 	return unpauseEffect{namespace: sm.Namespace, message: message, machines: -1}
 }
 
@@ -227,8 +227,8 @@ func predictOverdueDrains(ctx context.Context, c client.Reader, p pool.Pool, now
 
 	var effects []unpauseEffect
 	for _, m := range state.ScaledAway(machines) {
-		stage, _ := handover.WaitOf(state.DrainLimitOf(m).Policy(), m, now)
-		if loss := overdueLosses[stage]; loss != "" {
+		wait, _ := handover.WaitOf(state.DrainLimitOf(m).Policy(), m, now)
+		if loss := overdueLosses[wait]; loss != "" {
 			message := fmt.Sprintf("%s of Cluster %s loses Machine %s: %s", p, p.ClusterName(), m.Name, loss)
 			effects = append(effects, unpauseEffect{namespace: p.GetNamespace(), message: message, machines: -1})
 		}

@@ -62,5 +62,5 @@ func (r *run) isDraining(ctx context.Context, sm *v1alpha1.ScheduledMachine) boo
 	if isTerminating(machine) {
 		return conditions.GetReason(machine, clusterv1.MachineDeletingCondition) == clusterv1.MachineDeletingDrainingNodeReason
 	}
-	return !shutdown.DrainOf(machine).Started.IsZero()
+	return shutdown.StageOf(machine) == shutdown.Draining
 }

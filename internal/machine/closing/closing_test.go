@@ -255,9 +255,10 @@ func TestDrainContinuesIfTheEvictedPodsOfAnUnreachableNodeCannotBeClassified(t *
 	orphan := terminating(pod("orphan"))
 	orphan.Namespace = "deleted"
 
-	found, _ := f.drainer(pod("web"), orphan).examine(t.Context(), f.request())
+	a := f.drainer(pod("web"), orphan).newAttempt(t.Context(), f.request())
+	a.runOnNode(t.Context(), a.evictPods)
 	g.Expect(f.evicted).To(HaveKey("web"))
-	g.Expect(found.running.Names).To(ConsistOf("jobs/web"))
+	g.Expect(a.found.running.Names).To(ConsistOf("jobs/web"))
 }
 
 func TestDrainLeavesTheNodeOfAnotherMachineAlone(t *testing.T) {

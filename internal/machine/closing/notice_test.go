@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package shutdown
+package closing
 
 import (
 	"fmt"
@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
@@ -51,10 +52,10 @@ func TestNoticeFollowsTheWindowsThatAGracePeriodJoins(t *testing.T) {
 		{Days: []string{"mon-fri"}, Start: "08:00", End: "12:00"}, {Days: []string{"fri"}, Start: "13:00", End: "14:00"},
 	}}}, nil)
 	g.Expect(errs).To(BeEmpty())
-	notices, friday, joining := ParseNotices([]string{"2h", "15m"}), monday.AddDate(0, 0, 4), Policy{GracePeriod: 90 * time.Minute}
+	notices, friday, joining := ParseNotices([]string{"2h", "15m"}), monday.AddDate(0, 0, 4), shutdown.Policy{GracePeriod: 90 * time.Minute}
 
-	g.Expect(Policy{}.NextDrain(plan, time.Time{}, friday.Add(9*time.Hour))).To(Equal(friday.Add(12 * time.Hour)))
-	g.Expect(notices.WholeWindowWarning(Policy{}, plan, monday)).To(HavePrefix("shutdownNotice 2h covers a whole window"))
-	g.Expect(joining.NextDrain(plan, time.Time{}, friday.Add(9*time.Hour))).To(Equal(friday.Add(15*time.Hour + 30*time.Minute)))
+	g.Expect(NextDrain(shutdown.Policy{}, plan, time.Time{}, friday.Add(9*time.Hour))).To(Equal(friday.Add(12 * time.Hour)))
+	g.Expect(notices.WholeWindowWarning(shutdown.Policy{}, plan, monday)).To(HavePrefix("shutdownNotice 2h covers a whole window"))
+	g.Expect(NextDrain(joining, plan, time.Time{}, friday.Add(9*time.Hour))).To(Equal(friday.Add(15*time.Hour + 30*time.Minute)))
 	g.Expect(notices.WholeWindowWarning(joining, plan, monday)).To(BeEmpty())
 }

@@ -33,6 +33,12 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
 
+// A drain with a timeout has three waits:
+//
+//  1. Until the timeout, Pods are only evicted.
+//  2. While a volume keeps the host, the Pods that cannot end by themselves are deleted, in the drain order.
+//  3. During [shutdown.TimeToStop], all Pods are deleted, in the drain order until the last call.
+
 // deletions is what an attempt has done about the Pods that have outlasted the timeout of the drain.
 type deletions struct {
 	// givenUp names the Pods that are due for deletion, and that the Machine does not name yet.
@@ -45,19 +51,19 @@ type deletions struct {
 	failure error
 }
 
-// deleteOverduePods deletes the Pods that would otherwise stop with their host, without any signal.
+// deleteOverduePods deletes the Pods that would otherwise stop with their host, without any signal. Cluster API has no such step.
 //
 // That takes two attempts. The first returns their names, which the caller stores on the Machine. The second deletes
 // them, so a restart of the manager cannot hide the loss.
-func (r DrainRequest) deleteOverduePods(ctx context.Context, log logr.Logger, v visit, found *findings) error {
-	due, err := r.podsToDelete(ctx, v, *found)
+func (a *attempt) deleteOverduePods(ctx context.Context) error {
+	due, err := a.podsToDelete(ctx, a.visit, a.found)
 	if err != nil || len(due) == 0 {
 		return err
 	}
 
-	stored := shutdown.DrainOf(r.Machine).Stop
+	stored := shutdown.DrainOf(a.Machine).Stop
 	isRecorded := func(pod *corev1.Pod) bool { return slices.Contains(stored.GivenUp, nameOf(pod)) }
-	hasNextAttempt := !shutdown.HasPassed(stored.Deadline, r.Now) && !shutdown.SkipsWait(r.Timeouts.Pods)
+	hasNextAttempt := !shutdown.HasPassed(stored.Deadline, a.Now) && !shutdown.SkipsWait(a.Timeouts.Pods)
 
 	var done deletions
 	var pods []*corev1.Pod
@@ -72,12 +78,12 @@ func (r DrainRequest) deleteOverduePods(ctx context.Context, log logr.Logger, v 
 	done.awaitRecord = len(pods) < len(due)
 
 	if len(pods) > 0 {
-		if err := r.confirm(true); err != nil {
+		if err := a.confirm(true); err != nil {
 			return err
 		}
-		done.send(ctx, log, v.remote, pods)
+		done.send(ctx, a.log, a.visit.remote, pods)
 	}
-	found.deletions = done
+	a.found.deletions = done
 	return nil
 }
 

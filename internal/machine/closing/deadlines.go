@@ -23,21 +23,11 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
-
-// A drain with a timeout has three waits:
-//
-//  1. Until the timeout, Pods are only evicted.
-//  2. While a volume keeps the host, the Pods that cannot end by themselves are deleted, in the drain order.
-//  3. During [shutdown.TimeToStop], all Pods are deleted, in the drain order until the last call.
 
 // lastCallLead is how long before the deletion of the host the drain order ends. A slow Pod could otherwise keep those
 // after it from getting any signal. The first Pods still have time for Kubernetes' default grace period and an unmount.
 const lastCallLead = 15 * time.Second
-
-// maxFailureBytes limits the error of a deletion, so that the names of the lost Pods still fit into a verdict.
-const maxFailureBytes = 300
 
 // timeout returns the time at which the drain times out, or zero.
 func (r DrainRequest) timeout() time.Time {
@@ -72,22 +62,6 @@ func (r DrainRequest) stopDeadline(found findings) time.Time {
 	return instants.Earliest(shutdown.DrainOf(r.Machine).Stop.Deadline, r.Now.Add(wait))
 }
 
-// judge applies the timeouts to what an attempt has found.
-func (r DrainRequest) judge(found findings) DrainReport {
-	report := found.DrainReport
-	report.Progress = shutdown.DrainOf(r.Machine)
-	if !report.IsOver && !report.Postponed {
-		report.Progress = r.progressAfter(found)
-		report.IsOver = shutdown.HasPassed(r.Timeouts.Deadline(report.Progress), r.Now) && !found.deletions.awaitRecord
-	}
-
-	report.TimesOut = r.Timeouts.Deadline(report.Progress)
-	if report.IsOver {
-		report.Loss = report.Progress.Loss(r.Timeouts, r.Machine, r.remainsOf(found), found.running.Names)
-	}
-	return report
-}
-
 // progressAfter returns the progress of a drain after an attempt that has found Pods or volumes, or has failed.
 func (r DrainRequest) progressAfter(found findings) shutdown.Drain {
 	if r.hasNewNode(found) {
@@ -118,17 +92,4 @@ func (r DrainRequest) progressAfter(found findings) shutdown.Drain {
 		progress.Stop.Deadline = r.stopDeadline(found)
 	}
 	return progress
-}
-
-// remainsOf returns what stays on a host that is deleted after this attempt.
-func (r DrainRequest) remainsOf(found findings) shutdown.Remains {
-	if found.IsOver {
-		return shutdown.Remains{}
-	}
-
-	remains := shutdown.Remains{Pods: !found.podsAreGone && !found.running.AllHaveFinished, Volumes: found.hasVolumes, Report: found.Obstacle, WaitsEndedAt: r.Now}
-	if found.deletions.failure != nil {
-		remains.DeletionFailure = status.Shorten(status.Message(found.deletions.failure.Error()), maxFailureBytes)
-	}
-	return remains
 }

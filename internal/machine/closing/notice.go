@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package shutdown
+package closing
 
 import (
 	"cmp"
@@ -24,11 +24,18 @@ import (
 	"time"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 )
 
-// MaxTransitions limits how far a search for the next drain follows a schedule that changes very often.
-const MaxTransitions = 64
+// notice returns the stage of a Machine that is still wanted. A notice is a taint, which keeps Pods that cannot finish in time
+// off the Node. Its owner finds the time of the drain, and [Notices.At] the taints that are due.
+func (f Facts) notice() shutdown.Stage {
+	if len(f.Notices) == 0 {
+		return shutdown.Running
+	}
+	return shutdown.Notified
+}
 
 // Notice is one entry of shutdownNotice: how long before its drain a Node gets a taint.
 type Notice time.Duration
@@ -50,7 +57,7 @@ type Notices []Notice
 // ParseNotices converts the field shutdownNotice. It ignores entries that the API server would reject.
 func ParseNotices(entries []string) (all Notices) {
 	for _, entry := range entries {
-		d := durationOr(entry, 0)
+		d, _ := time.ParseDuration(entry)
 		isInRange := d > 0 && d <= 24*time.Hour
 		if isInRange && d%time.Second == 0 {
 			all = all.Union(Notices{Notice(d)})
@@ -81,27 +88,9 @@ func (all Notices) At(drain, now time.Time) (keys []string, next time.Time) {
 	return keys, time.Time{}
 }
 
-// NextDrain returns the time at which a Machine that exists now is drained at the latest, or zero if no drain is
-// planned. A window that opens during the grace period keeps the Machine. since is the start of a running grace
-// period, or zero.
-func (p Policy) NextDrain(plan *schedule.Plan, since, now time.Time) time.Time {
-	for i := 0; i < MaxTransitions && !now.IsZero(); i++ {
-		state := plan.At(now)
-		drain := cmp.Or(since, now).Add(p.GracePeriod)
-		outlastsGracePeriod := state.Until.IsZero() || state.Until.After(drain)
-		if state.Wants == schedule.Off && outlastsGracePeriod {
-			return drain
-		}
-
-		since = time.Time{}
-		now = state.Until
-	}
-	return time.Time{}
-}
-
 // WholeWindowWarning returns a warning if a Node would have a taint from the start of the current window, or of one
 // in the next week. Otherwise it returns "".
-func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Time) string {
+func (all Notices) WholeWindowWarning(p shutdown.Policy, plan *schedule.Plan, now time.Time) string {
 	if len(all) == 0 {
 		return ""
 	}
@@ -118,7 +107,7 @@ func (all Notices) WholeWindowWarning(p Policy, plan *schedule.Plan, now time.Ti
 			break
 		}
 
-		drain := p.NextDrain(plan, time.Time{}, opens)
+		drain := NextDrain(p, plan, time.Time{}, opens)
 		if drain.IsZero() {
 			break
 		}
