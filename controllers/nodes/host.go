@@ -147,12 +147,16 @@ func (r *Reconciler) newInput(ctx context.Context, objects inputs.Objects, scope
 		LastNodeRef: sm.Status.NodeRef,
 		LastApplied: sm.Status.AppliedNodeTaints,
 
-		Taints:            sm.Spec.NodeTaints,
-		Invalid:           taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
-		Copied:            templates.CopiedTaints(sm, objects.Machine),
-		HoldUntilTainted:  sm.Spec.HoldUntilTainted,
-		BootstrapFromPool: sm.Spec.BootstrapSpec == nil && sm.Spec.BootstrapRef == nil,
-		Scope:             scope,
+		DeclaredTaints: decide.DeclaredTaints{
+			Taints:  sm.Spec.NodeTaints,
+			Invalid: taints.Validate(sm.Spec.NodeTaints, field.NewPath("spec", "nodeTaints")),
+			Copied:  templates.CopiedTaints(sm, objects.Machine),
+		},
+		NewNodeHold: decide.NewNodeHold{
+			HoldUntilTainted:  sm.Spec.HoldUntilTainted,
+			BootstrapFromPool: sm.Spec.BootstrapSpec == nil && sm.Spec.BootstrapRef == nil,
+		},
+		Scope: scope,
 	}
 
 	if objects.Machine != nil {

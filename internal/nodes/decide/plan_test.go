@@ -41,9 +41,9 @@ func TestForKeepsAppliedTaintsThatMayStillBeDeclared(t *testing.T) {
 		summary string
 	}{
 		"nothing is declared":      {decide.Input{}, "removed team=ml:NoSchedule"},
-		"both taints are retained": {decide.Input{Retained: []v1alpha1.NodeTaint{applied, unapplied}}, ""},
-		"the input is incomplete":  {decide.Input{OnlyAdd: true, Taints: []v1alpha1.NodeTaint{edited, unapplied}}, "added new:NoExecute"},
-		"the input is invalid":     {decide.Input{Invalid: fixtures.Invalid, Taints: []v1alpha1.NodeTaint{edited, unapplied}}, ""},
+		"both taints are retained": {decide.Input{DeclaredTaints: decide.DeclaredTaints{Retained: []v1alpha1.NodeTaint{applied, unapplied}}}, ""},
+		"the input is incomplete":  {decide.Input{DeclaredTaints: decide.DeclaredTaints{OnlyAdd: true, Taints: []v1alpha1.NodeTaint{edited, unapplied}}}, "added new:NoExecute"},
+		"the input is invalid":     {decide.Input{DeclaredTaints: decide.DeclaredTaints{Invalid: fixtures.Invalid, Taints: []v1alpha1.NodeTaint{edited, unapplied}}}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			node := fixtures.ReadyNode()

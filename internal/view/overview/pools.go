@@ -32,6 +32,7 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health/outcome"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/index"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -43,49 +44,69 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/view/diagnosis"
 )
 
-// addPools adds each pool and each ScheduledPool.
+// addPools adds each pool, and then each ScheduledPool.
 func (b *builder) addPools(ctx context.Context) {
 	evaluator := &schedules.Evaluator{Reader: b.reader, Now: b.Now}
 	matched := map[client.ObjectKey]inputs.PoolObjects{}
-	pools := slices.Concat(pool.OfItems(b.deployments.Items), pool.OfItems(b.machinePools.Items))
-	for _, p := range pools {
+	for _, p := range slices.Concat(pool.OfItems(b.deployments.Items), pool.OfItems(b.machinePools.Items)) {
 		b.addPool(ctx, evaluator, p, matched)
 	}
 
 	// The problem of a ScheduledPool can belong to any of its pools, so selecting a pool also selects its schedules.
-	selected := sets.New[string]()
-	for _, item := range b.report.Items {
-		for _, ref := range item.Schedules {
-			selected.Insert(item.Namespace + "/" + ref)
+	ofSelectedPools := b.schedulesOfItems()
+	for i := range b.scheduledPools.Items {
+		sp := &b.scheduledPools.Items[i]
+		_, hasPoolItems := matched[client.ObjectKeyFromObject(sp)]
+		item := b.newScheduledPoolItem(ctx, sp, hasPoolItems)
+		if ofSelectedPools.Has(item.Namespace+"/"+item.Ref()) || b.selects(item, sp.Labels) {
+			b.report.Items = append(b.report.Items, item)
 		}
 	}
 
-	for i := range b.scheduledPools.Items {
-		sp := &b.scheduledPools.Items[i]
-		item := newItem("ScheduledPool", sp, sp.Spec.ClusterName)
-		objects, err := inputs.ReadPool(ctx, b.reader, sp)
-		item.addOverride(b.Now, objects.Override, objects.SharedOverride)
-		if err == nil {
-			plan, _ := objects.Plan() // The status reports an invalid spec.
-			item.zone = plan.Zone()
-		}
-		_, item.hasPoolItems = matched[client.ObjectKeyFromObject(sp)]
-		delete(matched, client.ObjectKeyFromObject(sp))
-		switch {
-		case err != nil:
-			item.Finding = unreadable(err)
-		case !item.hasPoolItems && ptr.Deref(sp.Status.Pools, 0) > 0:
-			item.Finding = health.Unknown.Because(unreadableReason,
-				"Its pools are not among those that you may list. The manager reports: "+conditions.GetMessage(sp, v1alpha1.ReadyCondition))
-		}
-		if selected.Has(item.Namespace + "/" + item.Ref()) {
-			b.report.Items = append(b.report.Items, item)
-		} else {
-			b.add(item, sp.Labels)
+	b.addUnlistedScheduledPools(matched)
+}
+
+// schedulesOfItems returns the schedules of the items so far, as NAMESPACE/TYPE/NAME.
+func (b *builder) schedulesOfItems() sets.Set[string] {
+	refs := sets.New[string]()
+	for _, item := range b.report.Items {
+		for _, ref := range item.Schedules {
+			refs.Insert(item.Namespace + "/" + ref)
 		}
 	}
-	for _, objects := range matched { // The user may list ScheduledPools in their namespace, but not in all.
-		b.scheduledPools.Items = append(b.scheduledPools.Items, *objects.ScheduledPool)
+	return refs
+}
+
+func (b *builder) newScheduledPoolItem(ctx context.Context, sp *v1alpha1.ScheduledPool, hasPoolItems bool) Item {
+	item := newItem("ScheduledPool", sp, sp.Spec.ClusterName)
+	item.hasPoolItems = hasPoolItems
+
+	objects, err := inputs.ReadPool(ctx, b.reader, sp)
+	item.addOverride(b.Now, objects.Override, objects.SharedOverride)
+	if err != nil {
+		item.Finding = unreadable(err)
+		return item
+	}
+
+	plan, _ := objects.Plan() // The status reports an invalid spec.
+	item.zone = plan.Zone()
+
+	hasHiddenPools := !hasPoolItems && ptr.Deref(sp.Status.Pools, 0) > 0
+	if hasHiddenPools {
+		item.Finding = health.Unknown.Because(unreadableReason,
+			"Its pools are not among those that you may list. The manager reports: "+conditions.GetMessage(sp, v1alpha1.ReadyCondition))
+	}
+	return item
+}
+
+// addUnlistedScheduledPools lets the diagnosis see the ScheduledPools that were found only through their pools. A user may be
+// allowed to list them in one namespace, but not in all.
+func (b *builder) addUnlistedScheduledPools(matched map[client.ObjectKey]inputs.PoolObjects) {
+	listed := index.ByKey(b.scheduledPools.Items)
+	for key, objects := range matched {
+		if listed[key] == nil {
+			b.scheduledPools.Items = append(b.scheduledPools.Items, *objects.ScheduledPool)
+		}
 	}
 }
 

@@ -201,7 +201,7 @@ func (b *builder) addGate(g *v1alpha1.NodeGate) {
 	}
 }
 
-// diagnose gives each item its verdict. A ScheduledPool keeps its own item only if no pool stands for it.
+// diagnose gives each item its verdict, and drops those that repeat other items.
 func (b *builder) diagnose(ctx context.Context) {
 	result := diagnosis.Diagnose(&diagnosis.Fleet{
 		Now: b.Now, ScheduledMachines: b.machines.Items, ScheduledPools: b.scheduledPools.Items, SharedSchedules: b.shared.Items,
@@ -211,30 +211,53 @@ func (b *builder) diagnose(ctx context.Context) {
 	}, b.hosts)
 	items := b.report.Items[:0]
 	for _, item := range b.report.Items {
-		v := result.Verdict(diagnosis.Subject{Kind: item.Kind, Namespace: item.Namespace, Name: item.Name, ClusterName: item.Cluster})
-		addsNothing := (item.hasPoolItems && !v.NeedsAttention()) || (item.onlyIfStale && v.Reason != diagnosis.StaleReason)
-		if v.Covered || addsNothing {
+		verdict := result.Verdict(diagnosis.Subject{Kind: item.Kind, Namespace: item.Namespace, Name: item.Name, ClusterName: item.Cluster})
+		if item.isRedundant(verdict) {
 			continue
 		}
-		if !v.Published || item.NeedsAttention() {
-			v.Raise(item.Finding)
-		}
-		v.Raise(staleBooking(item, result))
-		if item.Nodes != nil {
-			item.Nodes.Ready = ptr.Deref(v.ReadyNodes, item.Nodes.Ready)
-		}
-		if item.limit != nil {
-			size := describeSize(*item.Nodes, *item.limit)
-			if !v.Published {
-				v.Raise(size)
-			}
-			v.Message = cmp.Or(v.Message, size.Message)
-		}
-		item.Finding = v.Finding
-		item.Cause = v.Cause
+
+		item.setVerdict(verdict, staleBooking(item, result))
 		items = append(items, item)
 	}
 	b.report.Items = items
+}
+
+// isRedundant reports whether other items already show what a verdict says: those of a ScheduledPool's or a Booking's pools.
+func (item *Item) isRedundant(verdict diagnosis.Verdict) bool {
+	switch {
+	case verdict.Covered:
+		return true
+	case item.hasPoolItems:
+		return !verdict.NeedsAttention()
+	case item.onlyIfStale:
+		return verdict.Reason != diagnosis.StaleReason
+	default:
+		return false
+	}
+}
+
+// setVerdict replaces what the item has found from the schedule alone. That finding stays only if it needs attention, or if
+// the manager has published none.
+func (item *Item) setVerdict(verdict diagnosis.Verdict, ofBooking health.Finding) {
+	finding := verdict.Finding
+	if !verdict.Published || item.NeedsAttention() {
+		finding.Raise(item.Finding)
+	}
+	finding.Raise(ofBooking)
+
+	if item.Nodes != nil {
+		item.Nodes.Ready = ptr.Deref(verdict.ReadyNodes, item.Nodes.Ready)
+	}
+	if item.limit != nil { // The item is a pool that follows its schedules.
+		size := describeSize(*item.Nodes, *item.limit)
+		if !verdict.Published {
+			finding.Raise(size)
+		}
+		finding.Message = cmp.Or(finding.Message, size.Message)
+	}
+
+	item.Finding = finding
+	item.Cause = verdict.Cause
 }
 
 // resolver returns a function that reads an object, or returns nil if it does not exist. An object that the user may

@@ -83,10 +83,11 @@ func Pool(objects inputs.PoolObjects, readErr error, now time.Time, at string, w
 		Pool: &PoolSizes{Target: poolTarget(spec), Inside: spec.Inside, Outside: spec.Outside},
 	}
 
-	err := p.addCalendar(schedule.Inputs{
+	planInputs := schedule.Inputs{
 		Own: spec.Schedule, Namespace: sp.Namespace, Shared: objects.Shared, Override: objects.Override, SharedOverride: objects.SharedOverride,
 		Early: inputs.EarlyStart(spec.StartEarly, sp.Status.LastStarts),
-	}, actualPlan, readErr, now, at, weeks)
+	}
+	err := p.addCalendar(calendarRequest{inputs: planInputs, actual: actualPlan, readErr: readErr, now: now, at: at, weeks: weeks})
 	if err != nil {
 		return nil, err
 	}

@@ -179,9 +179,10 @@ func New(objects inputs.Objects, readErr error, now time.Time, at string, weeks 
 		p.drainTimeout = sm.Spec.NodeDrainTimeout
 	}
 
-	err := p.addCalendar(schedule.Inputs{
+	planInputs := schedule.Inputs{
 		Own: sm.Spec.Schedule, Shared: objects.Shared, Namespace: sm.Namespace, Early: inputs.EarlyStart(sm.Spec.StartEarly, sm.Status.LastStarts),
-	}, actualPlan, readErr, now, at, weeks)
+	}
+	err := p.addCalendar(calendarRequest{inputs: planInputs, actual: actualPlan, readErr: readErr, now: now, at: at, weeks: weeks})
 	if err != nil {
 		return nil, err
 	}
@@ -211,63 +212,101 @@ func (p *Preview) addNotice(entries []string, policy shutdown.Policy) {
 	}
 }
 
-// addCalendar completes the preview with the calendar of the schedule in planInputs. actualPlan describes what
-// the controller will really do. If the controller will ignore the schedule, for example because
-// spec.killSwitch is set, the preview gets a note with the reason.
-func (p *Preview) addCalendar(planInputs schedule.Inputs, actualPlan *schedule.Plan, readErr error, now time.Time, at string, weeks int) error {
-	if weeks < 1 || weeks > MaxWeeks {
-		return fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, weeks)
+// calendarRequest is the schedule and the period that a calendar shows.
+type calendarRequest struct {
+	inputs schedule.Inputs
+	// actual is what the manager really does. It differs from inputs if the schedule is ignored, for example with killSwitch.
+	actual *schedule.Plan
+	// readErr is the error from reading related objects from the cluster, if any.
+	readErr error
+
+	now time.Time
+	// at is the user's text for the start of the calendar, or empty for now.
+	at    string
+	weeks int
+}
+
+// addCalendar completes the preview with the calendar of a schedule, and with notes about it.
+func (p *Preview) addCalendar(r calendarRequest) error {
+	if r.weeks < 1 || r.weeks > MaxWeeks {
+		return fmt.Errorf("the calendar must have 1 to %d weeks, not %d", MaxWeeks, r.weeks)
 	}
 
-	planInputs.Since = now
-	planInputs, missing := previewableInputs(planInputs)
-	path := field.NewPath("spec")
-	if p.Kind != sharedScheduleKind {
-		path = path.Child("schedule")
+	r.inputs.Since = r.now
+	shown, omitted := previewableInputs(r.inputs)
+	plan, err := r.newPlan(shown, p.schedulePath())
+	if err != nil {
+		return err
 	}
 
-	plan, errs := schedule.NewPlan(planInputs, path)
-	if len(errs) > 0 {
-		return errs.ToAggregate()
+	start, err := r.startIn(plan)
+	if err != nil {
+		return err
 	}
 
-	switch state := plan.At(now); {
-	case state.Missing == "":
-	case readErr != nil:
-		return fmt.Errorf("the referenced SharedSchedule %s could not be read from the cluster; pass the SharedSchedule's manifest with -f instead: %w",
-			schedule.ReferenceKey(*planInputs.Own.Ref, planInputs.Namespace), readErr)
-	default:
-		return errors.New(state.Missing)
-	}
-
-	now = now.In(plan.Zone())
-	if at != "" {
-		var err error
-		if now, err = plan.Instant(at, now); err != nil {
-			return err
-		}
-	}
-
-	p.Namespace = planInputs.Namespace
+	p.Namespace = shown.Namespace
 	p.Timezone = plan.Zone().String()
 	p.Rules = timezone.Version()
-	p.At = now
-	p.planInputs = planInputs
-	if readErr != nil {
-		p.Unseen = readErr.Error()
+	p.At = start
+	p.planInputs = shown
+	if r.readErr != nil {
+		p.Unseen = r.readErr.Error()
 	}
 
-	switch state := actualPlan.At(now); {
-	case state.Missing != "" && readErr != nil:
-		p.Notes = []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.",
-			strings.Join(missing, ", "))}
-	case !schedule.IsScheduleReason(state.Reason) || state.Missing != "":
-		p.Notes = []string{state.Message + ". The calendar shows when the Machine would run if the schedule were in effect."}
-	}
-
-	p.Notes = slices.Concat(p.Notes, plan.Oddities(now), p.gracePeriodWarnings(plan))
-	p.fillCalendar(plan, 7*weeks)
+	p.Notes = slices.Concat(p.Notes, r.notesOnActualPlan(start, omitted), plan.Oddities(start), p.gracePeriodWarnings(plan))
+	p.fillCalendar(plan, 7*r.weeks)
 	return nil
+}
+
+// schedulePath returns the field that errors in the schedule name.
+func (p *Preview) schedulePath() *field.Path {
+	if p.Kind == sharedScheduleKind {
+		return field.NewPath("spec")
+	}
+	return field.NewPath("spec", "schedule")
+}
+
+// newPlan fails if the schedule is invalid, or refers to a SharedSchedule that is not available.
+func (r calendarRequest) newPlan(shown schedule.Inputs, path *field.Path) (*schedule.Plan, error) {
+	plan, errs := schedule.NewPlan(shown, path)
+	if len(errs) > 0 {
+		return nil, errs.ToAggregate()
+	}
+
+	missing := plan.At(r.now).Missing
+	switch {
+	case missing == "":
+		return plan, nil
+	case r.readErr != nil:
+		return nil, fmt.Errorf("the referenced SharedSchedule %s could not be read from the cluster; pass the SharedSchedule's manifest with -f instead: %w",
+			schedule.ReferenceKey(*shown.Own.Ref, shown.Namespace), r.readErr)
+	default:
+		return nil, errors.New(missing)
+	}
+}
+
+// startIn returns the start of the calendar in the time zone of a plan.
+func (r calendarRequest) startIn(plan *schedule.Plan) (time.Time, error) {
+	now := r.now.In(plan.Zone())
+	if r.at == "" {
+		return now, nil
+	}
+	return plan.Instant(r.at, now)
+}
+
+// notesOnActualPlan explains why the manager will not do what the calendar shows. omitted names the SharedSchedules whose
+// exceptions the calendar lacks.
+func (r calendarRequest) notesOnActualPlan(at time.Time, omitted []string) []string {
+	state := r.actual.At(at)
+	switch {
+	case state.Missing != "" && r.readErr != nil:
+		return []string{fmt.Sprintf("The calendar omits the exceptions of SharedSchedule %s, which could not be read from the cluster. To include the exceptions, pass the SharedSchedule's manifest with -f.",
+			strings.Join(omitted, ", "))}
+	case !schedule.IsScheduleReason(state.Reason) || state.Missing != "":
+		return []string{state.Message + ". The calendar shows when the Machine would run if the schedule were in effect."}
+	default:
+		return nil
+	}
 }
 
 // fillCalendar computes the current state and the calendar days of the preview from plan.

@@ -39,7 +39,7 @@ func Shared(objects inputs.SharedObjects, readErr error, now time.Time, at strin
 
 	p := &Preview{Kind: sharedScheduleKind, Name: shared.Name}
 	planInputs := schedule.Inputs{Own: shared.Spec, Override: objects.Override, Shared: objects.Others, Namespace: shared.Namespace}
-	if err := p.addCalendar(planInputs, actualPlan, readErr, now, at, weeks); err != nil {
+	if err := p.addCalendar(calendarRequest{inputs: planInputs, actual: actualPlan, readErr: readErr, now: now, at: at, weeks: weeks}); err != nil {
 		return nil, err
 	}
 	return p, nil
