@@ -25,15 +25,26 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 )
 
 // recordFailedWindow stores the condition before the write that scales the pool or gives up on a drain. It returns false if the
 // pool was stale, or if the condition of an earlier failure was removed. An error must not delay the schedule.
 func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
-	c := o.Failure(d, time.Now())
+	now := time.Now()
+	c := o.Failure(d, now)
+	switch err := r.recordLosses(ctx, o, o.Losses(d, c, now)); {
+	case status.IsStaleWrite(err):
+		return false
+	case err != nil:
+		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the Machines with losses on the pool")
+	}
+
 	hasFailed := c != nil
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
 	isStored := hasFailed && stored != nil && c.Status == stored.Status && c.Message == stored.Message
@@ -48,6 +59,24 @@ func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed,
 		return true
 	}
 	return hasFailed && o.Pool.GetResourceVersion() != version
+}
+
+// recordLosses writes the annotation if it differs. It updates the observed pool, so that the next write does not conflict with this one.
+func (r *Reconciler) recordLosses(ctx context.Context, o *decide.Observed, losses pool.Losses) error {
+	if slices.Equal(losses.Machines, o.Pool.Losses().Machines) {
+		return nil
+	}
+
+	updated := o.Pool.DeepCopyObject().(client.Object)
+	losses.SetOn(updated)
+	patch := client.MergeFromWithOptions(o.Pool.Object, client.MergeFromWithOptimisticLock{})
+	if err := r.Client.Patch(ctx, updated, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
+		return err
+	}
+
+	o.Pool.SetResourceVersion(updated.GetResourceVersion())
+	o.Pool.SetAnnotations(updated.GetAnnotations())
+	return nil
 }
 
 // skipsInterruptedDrains reports whether Cluster API deletes a host without a drain, although the manager's had not ended.

@@ -104,7 +104,9 @@ func TestFailureIncludesABlockedDrainWhoseMachineIsGoneAfterItsDeadline(t *testi
 func storeFailure(f *Fixture) string {
 	for range 2 {
 		o := f.Observe()
-		c := o.Failure(decide.Next(o, f.Now), time.Now())
+		step := decide.Next(o, f.Now)
+		c := o.Failure(step, time.Now())
+		o.Losses(step, c, time.Now()).SetOn(f.MD)
 		if c == nil {
 			conditions.Delete(f.MD, pool.WindowFailedCondition)
 		} else {
@@ -181,17 +183,25 @@ func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *test
 }
 
 func TestLostVolumeKeepsTheNamesOfTheMachinesThatLostPodsBefore(t *testing.T) {
-	g := NewWithT(t)
-	f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
-	annotationsAfterUpdate(t, f.Observe())
-	conditions.Set(f.MD, metav1.Condition{
-		Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason,
-		Message: "The drain of Machine first timed out. Other Machines with losses (see the pool's Events): second, third",
-	})
+	const ofRelease = "The drain of Machine first timed out. Other Machines with losses (see the pool's Events): second"
+	for name, row := range map[string]struct {
+		message string
+		losses  pool.Losses
+		want    string
+	}{
+		"this release has stored them": {"Any words", pool.Losses{Machines: []string{"first", "second"}}, `^The volumes of Machine a .*: first, second, a$`},
+		"v0.1.17 has stored them":      {ofRelease, pool.Losses{}, `^The volumes of Machine a .* first .* second .*: a$`},
+	} {
+		g := NewWithT(t)
+		f := DrainingPool(new(10*time.Minute), clusterv1.MachineDeletingDrainingNodeReason, time.Hour)
+		annotationsAfterUpdate(t, f.Observe())
+		conditions.Set(f.MD, metav1.Condition{Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason, Message: row.message})
+		row.losses.SetOn(f.MD)
 
-	SetDeleting(&f.Machines[0], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
-	g.Expect(storeFailure(f)).To(Equal("True" + v1alpha1.VolumeDetachTimedOutReason))
-	g.Expect(conditions.GetMessage(f.MD, pool.WindowFailedCondition)).To(HaveSuffix(": first, second, third"))
+		SetDeleting(&f.Machines[0], clusterv1.MachineDeletingWaitingForVolumeDetachReason, time.Hour)
+		g.Expect(storeFailure(f)).To(Equal("True"+v1alpha1.VolumeDetachTimedOutReason), name)
+		g.Expect(pool.Of(f.MD).WindowFailure().Message).To(MatchRegexp("(?s)"+row.want), name)
+	}
 }
 
 func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {

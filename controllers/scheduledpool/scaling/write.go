@@ -150,6 +150,7 @@ func (r *Reconciler) patch(ctx context.Context, o *decide.Observed, d decide.Ste
 
 	if d.Unscheduled {
 		annotations[pool.LastStartsAnnotation] = nil
+		annotations[pool.LossesAnnotation] = nil
 	}
 
 	request := newRequest(o.Pool, d.Replicas)

@@ -45,6 +45,7 @@ func TestDecodedAnnotationsCanBeEncodedAgain(t *testing.T) {
 		md.Annotations = map[string]string{
 			pool.TaintsAnnotation:      property.JSON[pool.Taints](t, "a"),
 			pool.LastStartsAnnotation:  property.JSON[[]v1alpha1.MachineStart](t),
+			pool.LossesAnnotation:      property.JSON[pool.Losses](t, "a"),
 			shutdown.PoolAnnotation:    property.JSON[shutdown.PoolRecord](t, v1alpha1.NoticeTaintPrefix),
 			clusterv1.PausedAnnotation: `{"origin":"kubectl 5spot pause","since":` + property.JSON[time.Time](t) + "}",
 		}
@@ -53,7 +54,7 @@ func TestDecodedAnnotationsCanBeEncodedAgain(t *testing.T) {
 		ofPool, _ := pool.Of(md).Taints()
 		applied, _ := taints.DecodeRecord(property.JSON[[]v1alpha1.NodeTaint](t, "NoSchedule"))
 
-		for _, decoded := range []any{ofPool, applied, pool.Of(md).LastStarts(), shutdown.PoolRecordOf(md), pause.Of(md)} {
+		for _, decoded := range []any{ofPool, applied, pool.Of(md).LastStarts(), pool.Of(md).Losses(), shutdown.PoolRecordOf(md), pause.Of(md)} {
 			g.Expect(codec.Encode(decoded)).NotTo(BeEmpty(), "%+v", decoded)
 		}
 	})

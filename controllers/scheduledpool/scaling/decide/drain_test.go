@@ -160,17 +160,20 @@ func TestFailureNamesEachMachineThatLosesPods(t *testing.T) {
 
 		o := f.Observe()
 		step := decide.Next(o, f.Now)
-		failure := o.Failure(step, f.Now)
-		conditions.Set(f.MD, *failure)
-		g.Expect(f.Observe().Failure(step, f.Now).Message).To(Equal(failure.Message), "a retry adds nothing")
+		stored := o.Failure(step, f.Now)
+		losses := o.Losses(step, stored, f.Now)
+		losses.SetOn(f.MD)
+		conditions.Set(f.MD, *stored)
+		g.Expect(f.Observe().Losses(step, stored, f.Now)).To(Equal(losses), "a retry adds nothing")
+		failure := pool.Of(f.MD).WindowFailure()
 		g.Expect(len(failure.Message)).To(BeNumerically("<", 950), "a verdict has room for the message")
 		f.Settle()
 		return failure.Message
 	}
 
-	g.Expect(lose(1, 2)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Other Machines with losses .*: c$`))
+	g.Expect(lose(1, 2)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Machines with losses .*: b, c$`))
 	f.Machines = f.Machines[:1]
-	g.Expect(lose(0)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Other Machines with losses .*: c, a$`))
+	g.Expect(lose(0)).To(MatchRegexp(`^The drain of Machine b timed out. team/db.* Machines with losses .*: b, c, a$`))
 }
 
 func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.T) {

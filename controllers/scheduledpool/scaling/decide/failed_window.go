@@ -18,9 +18,7 @@ package decide
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -40,89 +38,12 @@ import (
 // A Machine can be gone a moment after its drain has ended or its pool has shrunk, so the pool's WindowFailed condition
 // is the only evidence. The status reports it as a failed window.
 
+// maxReplacementBytes leaves half of a verdict for the message of the failure before.
+const maxReplacementBytes = 450
+
 // Failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
-// that is a timed-out drain, which must not hide a failure that needs a person. The loss of a drain also names the other
-// Machines that have lost Pods or volumes.
+// that is a timed-out drain, which must not hide a failure that needs a person.
 func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
-	c := o.firstFailure(d, realNow)
-	if c == nil || c.Reason == v1alpha1.NodeMissingReason || d.IsFrozen() {
-		return c
-	}
-
-	var machines []string
-	if c.Status == metav1.ConditionTrue {
-		earlier := namedLosses(conditions.Get(o.Pool, pool.WindowFailedCondition)) // A lost volume replaces the report of lost Pods.
-		machines = slices.Concat(earlier, o.machinesWithLosses(d, realNow))
-	}
-	for _, m := range o.membersThatGaveUpPods() {
-		machines = append(machines, m.Machine.Name)
-	}
-
-	c = c.DeepCopy()
-	c.Message = withOtherLosses(c.Message, machines)
-	return c
-}
-
-// otherLossesHeading precedes the list of Machines at the end of a message.
-const otherLossesHeading = " Other Machines with losses (see the pool's Events): "
-
-var machineOfLoss = regexp.MustCompile(`Machine (\S+) (?:timed out|was deleted)`)
-
-// namedLosses returns the Machines whose loss a condition reports as certain. c may be nil.
-func namedLosses(c *metav1.Condition) (names []string) {
-	if c == nil || c.Status != metav1.ConditionTrue {
-		return nil
-	}
-
-	first, list, _ := strings.Cut(c.Message, otherLossesHeading)
-	for _, match := range machineOfLoss.FindAllStringSubmatch(first, -1) {
-		names = append(names, match[1])
-	}
-	return append(names, splitNames(list)...)
-}
-
-func splitNames(list string) []string { return strings.Fields(strings.ReplaceAll(list, ",", "")) }
-
-// machinesWithLosses returns the sorted names of the Machines that are being removed with Pods or attached volumes.
-func (o *Observed) machinesWithLosses(d Step, realNow time.Time) (names []string) {
-	for _, m := range o.membersWithLosses(d) {
-		names = append(names, m.Machine.Name)
-	}
-
-	for _, m := range o.Current.ScaledAway(o.Machines) {
-		limit := o.DrainLimit(d, m)
-		failed := windowFailed(handover.Judge(limit.Policy(), m, handover.RemainsInPool(limit, m, realNow)).Failure)
-		if failed != nil && !o.hasEnded(failed) {
-			names = append(names, m.Name)
-		}
-	}
-
-	slices.Sort(names)
-	return names
-}
-
-// withOtherLosses adds the Machines that a message does not name yet to a list at its end. The list replaces up to half
-// of the first loss's details, so that a verdict does not cut it.
-func withOtherLosses(message string, machines []string) string {
-	const listEnd = 900
-
-	first, list, _ := strings.Cut(message, otherLossesHeading)
-	others := splitNames(list)
-	known := len(others)
-	for _, name := range machines {
-		if !strings.Contains(first, "Machine "+name+" ") && !slices.Contains(others, name) {
-			others = append(others, name)
-		}
-	}
-	if len(others) == known || strings.HasSuffix(list, "…") {
-		return message
-	}
-
-	list = status.Shorten(otherLossesHeading+strings.Join(others, ", "), listEnd/2)
-	return status.Shorten(first, listEnd-len(list)) + list
-}
-
-func (o *Observed) firstFailure(d Step, realNow time.Time) *metav1.Condition {
 	stored := conditions.Get(o.Pool, pool.WindowFailedCondition)
 	isPending := stored != nil && stored.Status == metav1.ConditionUnknown
 	switch {
@@ -144,6 +65,9 @@ func (o *Observed) firstFailure(d Step, realNow time.Time) *metav1.Condition {
 	case stored == nil || isPending:
 		return found
 	case found != nil && found.Reason != stored.Reason:
+		if found.Reason != v1alpha1.NodeMissingReason && !o.namesAllLosses() { // Only the stored message has the earlier Machines.
+			found.Message = status.Shorten(found.Message, maxReplacementBytes) + " Before that: " + stored.Message
+		}
 		return found
 	default:
 		return stored

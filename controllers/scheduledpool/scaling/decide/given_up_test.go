@@ -47,8 +47,10 @@ func TestEachPodThatADrainHasDeletedIsReportedAlthoughTheDrainIsCancelled(t *tes
 	}
 
 	o := f.Observe()
-	g.Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(And(
-		HaveField("Status", metav1.ConditionUnknown), HaveField("Message", MatchRegexp("team/db-a.*Other Machines with losses .*: b$"))))
+	step := decide.Next(o, f.Now)
+	failure := o.Failure(step, f.Now)
+	g.Expect(failure).To(And(HaveField("Status", metav1.ConditionUnknown), HaveField("Message", ContainSubstring("team/db-a"))))
+	g.Expect(o.Losses(step, failure, f.Now).Machines).To(Equal([]string{"a", "b"}))
 	g.Expect(events()).To(BeEmpty())
 
 	f.Transition(schedule.On)
