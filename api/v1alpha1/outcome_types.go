@@ -49,6 +49,10 @@ type Outcome struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	Replacements int32 `json:"replacements,omitempty"`
+
+	// providerReports is true if a message quotes the infrastructure provider about the missing Nodes or the unwanted hosts.
+	// +optional
+	ProviderReports bool `json:"providerReports,omitempty"`
 }
 
 // Deviation describes how long Nodes have been missing, or how long unwanted hosts have existed.

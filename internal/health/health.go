@@ -100,6 +100,12 @@ var rules = func() map[string]Rule {
 // RuleOf returns the rule of a reason. It is zero for a reason of Cluster API or of a later release.
 func RuleOf(reason string) Rule { return rules[reason] }
 
+// IsKnown reports whether a reason has a rule.
+func IsKnown(reason string) bool {
+	_, found := rules[reason]
+	return found
+}
+
 // Of returns a finding with the rank of its reason.
 func Of(reason, message string) Finding { return Finding{rules[reason].Health, reason, message} }
 

@@ -59,8 +59,22 @@ func (p Pool) Verdict() (health.Finding, bool) {
 	if c == nil || c.ObservedGeneration != p.GetGeneration() {
 		return health.Finding{}, false
 	}
-	severity, message, _ := strings.Cut(c.Message, ": ")
-	return health.FindingOf(v1alpha1.Verdict{Severity: v1alpha1.Severity(severity), Reason: c.Reason, Message: message}), true
+	severity := severityOf(*c)
+	return severity.Because(c.Reason, strings.TrimPrefix(c.Message, severity.String()+": ")), true
+}
+
+// severityOf returns the severity of a ScheduleVerdict condition. The status True covers OK, Progressing and Warning.
+func severityOf(c metav1.Condition) health.Health {
+	switch {
+	case c.Status == metav1.ConditionFalse:
+		return health.Problem
+	case c.Status == metav1.ConditionUnknown:
+		return health.Unknown
+	case !health.IsKnown(c.Reason), c.Reason == v1alpha1.DisabledReason: // Such a pool is Disabled only by the feature gate.
+		return health.Warning
+	default:
+		return min(health.RuleOf(c.Reason).Health, health.Warning)
+	}
 }
 
 // FailureIn returns the failed window that a condition of the pool holds, or nil if that condition is not True.

@@ -48,6 +48,8 @@ type Progress struct {
 	Blocked   bool
 	// QuotesProvider is true if [Progress.Explain] has added the provider's words about a start to Shortfall.
 	QuotesProvider bool
+	// ProviderReports is also true for its words about a deletion.
+	ProviderReports bool
 	// ProviderFails is true if [Progress.Explain] has found that the provider reports an error about a start.
 	ProviderFails bool
 	// NewestReady is the result of [CreationOfNewestReady].

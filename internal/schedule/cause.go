@@ -21,6 +21,8 @@ import (
 	"strings"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/printable"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/sentences"
@@ -74,13 +76,18 @@ func (c Cause) And(sentence string) Cause {
 	return c
 }
 
-// After adds the previous state, if that came from a Booking or an override. The reason and the message are those of the
-// last condition, which is the only trace of a request that was deleted.
-func (c Cause) After(reason, message string) Cause {
-	if !IsRequested(reason) || strings.Contains(c.Text, message) {
+// After quotes the stored condition, which may be nil, if that came from a Booking or an override and does not show the current
+// state yet. It is the only trace of a request that was deleted.
+func (c Cause) After(stored *metav1.Condition, currentMessage string) Cause {
+	if stored == nil || !IsRequested(stored.Reason) {
 		return c
 	}
-	return c.And(fmt.Sprintf("Previously %s: %s", reason, message))
+
+	isRepetition := strings.Contains(stored.Message, currentMessage)
+	if isRepetition {
+		return c
+	}
+	return c.And(fmt.Sprintf("Previously %s: %s", stored.Reason, stored.Message))
 }
 
 // LogValues returns the keys and values of a log line. The query in docs/monitoring.md searches for the first key.

@@ -1563,6 +1563,11 @@ spec:
                             nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
                             It is false during a rollout.
                           type: boolean
+                        providerReports:
+                          description: providerReports is true if a message quotes
+                            the infrastructure provider about the missing Nodes or
+                            the unwanted hosts.
+                          type: boolean
                         replacements:
                           description: |-
                             replacements is the number of Machines that were replaced because they had failed to start.
@@ -1745,6 +1750,10 @@ spec:
                     description: |-
                       nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
                       It is false during a rollout.
+                    type: boolean
+                  providerReports:
+                    description: providerReports is true if a message quotes the infrastructure
+                      provider about the missing Nodes or the unwanted hosts.
                     type: boolean
                   replacements:
                     description: |-
@@ -1963,6 +1972,11 @@ spec:
                           description: |-
                             nodeLost is true if a missing Node was Ready and schedulable earlier, so that this is not a normal startup.
                             It is false during a rollout.
+                          type: boolean
+                        providerReports:
+                          description: providerReports is true if a message quotes
+                            the infrastructure provider about the missing Nodes or
+                            the unwanted hosts.
                           type: boolean
                         replacements:
                           description: |-

@@ -19,7 +19,6 @@ package scaling
 import (
 	"cmp"
 	"context"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -39,7 +38,7 @@ import (
 func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 	cause := schedule.Cause{Text: d.Cause}
 	deciding := o.Target.Deciding
-	if strings.Contains(d.Cause, deciding.State.Message) {
+	if d.FollowsSchedule {
 		cause.Request = deciding.Plan().RequestAt(o.Now, deciding.State)
 	}
 
@@ -56,13 +55,7 @@ func causeOf(o *decide.Observed, d decide.Step) schedule.Cause {
 		cause = cause.And("Last edit: " + edit)
 	}
 
-	previous := conditions.Get(o.Pool, pool.ReplicasScheduledCondition)
-	if previous == nil {
-		return cause
-	}
-
-	_, state, _ := strings.Cut(previous.Message, ". ") // The first sentence is that of DescribeTarget.
-	return cause.After(previous.Reason, state)
+	return cause.After(conditions.Get(o.Pool, pool.ReplicasScheduledCondition), deciding.State.Message)
 }
 
 // logWrite logs a write to the pool. It adds the cause if the size changes. It also does so after an edit and when a

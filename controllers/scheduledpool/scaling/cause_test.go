@@ -157,7 +157,7 @@ func TestLogNamesABookingEvenAfterItsDeletion(t *testing.T) {
 	p.create(booking)
 	p.g.Expect(p.queryAt(13 * time.Hour)).To(ContainElement(MatchRegexp(`before=0 now=3 cause=".*Booking tests by anna.*" user="anna" userReason="release"`)))
 	p.g.Expect(p.Client.Delete(t.Context(), booking)).To(Succeed())
-	p.g.Expect(p.queryAt(14 * time.Hour)).To(ContainElement(MatchRegexp(`before=3 now=0 cause="Inactive .*Previously Booked: Active until .*03:00.*Booking tests by anna`)))
+	p.g.Expect(p.queryAt(14 * time.Hour)).To(ContainElement(MatchRegexp(`before=3 now=0 cause="Inactive .*Previously Booked: .*Active until .*03:00.*Booking tests by anna`)))
 }
 
 func TestLogNamesTheUserWhoKeepsAPoolUp(t *testing.T) {

@@ -234,7 +234,7 @@ func lastTransition(m *clusterv1.Machine, conditionType string) time.Time {
 }
 
 // releasedRolloutWarning converts a warning about the current template that v0.1.5 kept in the message of ScheduleAtRisk,
-// among other risks. It returns nil if there is none. This release does not write that wording.
+// among other risks. It returns nil if there is none. This reads stored data: no later release writes that wording.
 func releasedRolloutWarning(p pool.Pool) *metav1.Condition {
 	risk := conditions.Get(p, pool.ScheduleAtRiskCondition)
 	if risk == nil {

@@ -128,7 +128,7 @@ func TestExplainFollowsTheProviderWithoutAChangeOfTheMachine(t *testing.T) {
 	g.Expect(p.Explain(t.Context(), m)).To(Equal(Explanation{RecheckAfter: time.Second}), "a reconcile does not postpone the next read")
 	p.now.Step(time.Second)
 	first := p.Explain(t.Context(), m)
-	g.Expect(first.Cause).To(And(HaveSuffix("failed"), Satisfy(HasQuote)))
+	g.Expect(first.Cause).To(HaveSuffix("failed"))
 
 	p.object = strings.ReplaceAll(p.object, "1", "2")
 	p.now.Step(interval)

@@ -19,7 +19,6 @@ package report
 import (
 	"cmp"
 	"fmt"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -96,24 +95,35 @@ func isKeptWaiting(node *corev1.Node) bool {
 	return taints.IsHeldOnRequest(node) || (taints.IsHeld(node) && util.IsNodeReady(node))
 }
 
-// held reports that the pending taint keeps Pods off the Node. The time is counted from the condition's
-// lastTransitionTime, so a manager restart does not reset it. [lastCause] needs the cause to follow exactly one sentence.
+// held reports that the pending taint keeps Pods off the Node. cause is empty if this reconcile has learned nothing new. The time
+// is counted from the condition's lastTransitionTime, so a manager restart does not reset it.
 func held(in decide.Input, cause string, now time.Time) heldChange {
+	var last metav1.Condition
 	remaining := HoldWarningAfter
 	if conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition) {
-		remaining -= now.Sub(conditions.GetLastTransitionTime(in.Object, v1alpha1.NodeHeldCondition).Time)
+		last = *conditions.Get(in.Object, v1alpha1.NodeHeldCondition)
+		remaining -= now.Sub(last.LastTransitionTime.Time)
 	}
 
-	if remaining > 0 {
-		message := fmt.Sprintf("The taint %s keeps Pods off the Node. %s", v1alpha1.PendingTaint, cause)
-		return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.WaitingForTaintsReason, message), untilWarning: remaining}
+	reason := v1alpha1.WaitingForTaintsReason
+	summary := fmt.Sprintf("The taint %s keeps Pods off the Node", v1alpha1.PendingTaint)
+	if remaining <= 0 {
+		reason = v1alpha1.NodeHeldTooLongReason
+		summary = fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes", v1alpha1.PendingTaint, HoldWarningAfter.Minutes())
 	}
 
-	message := fmt.Sprintf("The taint %s has kept Pods off the Node for more than %.0f minutes. %s", v1alpha1.PendingTaint, HoldWarningAfter.Minutes(), cause)
-	return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, v1alpha1.NodeHeldTooLongReason, message)}
+	message := sentences.Join(summary, cause)
+	switch {
+	case cause == "" && last.Reason == reason:
+		message = last.Message
+	case cause == "" && last.Message != "":
+		message = sentences.Join(summary, "Last report: "+last.Message)
+	}
+	return heldChange{set: condition(v1alpha1.NodeHeldCondition, metav1.ConditionTrue, reason, message), untilWarning: max(remaining, 0)}
 }
 
-// holdCause explains why the pending taint has not been removed. The first case that matches wins.
+// holdCause explains why the pending taint has not been removed, or returns "" if the last report still applies. The first case
+// that matches wins.
 func holdCause(in decide.Input, d decide.Decision, r Report) string {
 	tainted := cmp.Or(r.tainted, conditions.Get(in.Object, v1alpha1.NodeTaintedCondition), &metav1.Condition{})
 	wasHeld := conditions.IsTrue(in.Object, v1alpha1.NodeHeldCondition)
@@ -124,20 +134,14 @@ func holdCause(in decide.Input, d decide.Decision, r Report) string {
 	case tainted.Status != metav1.ConditionTrue: // NodeTainted already explains why a declared taint is missing.
 		return tainted.Message
 	case !r.Seen: // Only the Node shows what it waits for.
-		return lastCause(in)
+		return ""
 	case in.WaitsForIdle(): // The other causes no longer matter.
 		return decide.ShuttingDown
 	case d.Hold.Cause != "":
 		return d.Hold.Cause
 	case d.State == decide.Due && wasHeld: // The write has failed, and the next one may end the hold.
-		return lastCause(in)
+		return ""
 	default:
 		return "Check that the Machine's spec.taints does not list the pending taint with propagation Always, which prevents its removal"
 	}
-}
-
-// lastCause returns the cause in the last message of NodeHeld.
-func lastCause(in decide.Input) string {
-	_, cause, _ := strings.Cut(conditions.GetMessage(in.Object, v1alpha1.NodeHeldCondition), ". ")
-	return cause
 }

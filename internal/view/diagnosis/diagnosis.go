@@ -84,6 +84,8 @@ type Verdict struct {
 	Cause string
 	// ReadyNodes is the manager's count for a pool, or nil if there is no current one.
 	ReadyNodes *int32
+	// ProviderReports is true if the status quotes the infrastructure provider about a start or a stop.
+	ProviderReports bool
 	// Covered is true for a ScheduledPool if the verdict on one of its pools is at least as bad.
 	Covered bool
 }
@@ -209,6 +211,7 @@ func (e *examiner) verdict(who Subject) *Verdict {
 func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) *Verdict {
 	v := e.verdict(who)
 	v.Finding, v.Published = health.Read(o, e.Now)
+	v.ProviderReports = measured != nil && measured.ProviderReports
 	switch {
 	case !v.Published:
 	case conditions.IsTrue(o, v1alpha1.PausedCondition): // The verdict is updated, but the times are not.

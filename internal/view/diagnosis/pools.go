@@ -208,6 +208,7 @@ func (e *examiner) checkScheduledPool(sp *v1alpha1.ScheduledPool, pools []*Hosts
 		published, isPublished := verdicts[p.String()]
 		v.Published = v.Published || isPublished
 		v.awaitsScaling = v.awaitsScaling || report.Reason == v1alpha1.PoolScalingPendingReason
+		v.ProviderReports = v.ProviderReports || report.Outcome != nil && report.Outcome.ProviderReports
 		v.hasMissedDeadline = v.hasMissedDeadline || hasMissedDeadline(report)
 		switch {
 		case isStale || isUnusable(sp):

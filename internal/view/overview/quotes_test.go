@@ -46,17 +46,14 @@ func TestReportShowsTheErrorOfAProviderAsText(t *testing.T) {
 }
 
 func TestReportNamesTheErrorOfAProviderBeforeTheDeadline(t *testing.T) {
-	for message, isListed := range map[string]bool{
-		"AWSMachine batch reports InstanceReady: InsufficientInstanceCapacity": true,
-		"AWSMachinePool spot reports ASGReady: ASGProvisionFailed":             true,
-		"MachineReady: Machine batch reports no Ready condition yet":           false,
-		"Waiting for the Node of Machine batch":                                false,
-	} {
+	const message = "AWSMachine batch reports InstanceReady: InsufficientInstanceCapacity"
+	for _, isListed := range []bool{true, false} {
 		g := NewWithT(t)
 		f := fleetfixture.Fleet{Now: time.Date(2026, 12, 21, 12, 0, 0, 0, time.UTC)}
 		f.Cluster("dev")
 		sm := f.Machine("dev", "batch", fleetfixture.Weekdays("08:00", "18:00"), true)
 		sm.Status.Conditions = f.Ready(metav1.ConditionTrue, v1alpha1.StartingReason, message)
+		sm.Status.Outcome = &v1alpha1.Outcome{WantedNodes: 1, ProviderReports: isListed}
 		report, err := Read(t.Context(), f.Client(), Options{Now: f.Now})
 		g.Expect(err).NotTo(HaveOccurred())
 

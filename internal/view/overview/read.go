@@ -258,6 +258,7 @@ func (item *Item) setVerdict(verdict diagnosis.Verdict, ofBooking health.Finding
 
 	item.Finding = finding
 	item.Cause = verdict.Cause
+	item.providerReports = verdict.ProviderReports
 }
 
 // resolver returns a function that reads an object, or returns nil if it does not exist. An object that the user may

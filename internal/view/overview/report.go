@@ -132,6 +132,8 @@ type Item struct {
 	week []step
 	// limit is the largest size that the schedules of a pool allow now, or nil.
 	limit *int32
+	// providerReports is true if the status quotes the infrastructure provider.
+	providerReports bool
 	// hasPoolItems is true for a ScheduledPool whose pools have their own items.
 	hasPoolItems bool
 	// onlyIfStale is true for a Booking that is shown only if its status is out of date.

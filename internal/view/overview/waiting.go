@@ -22,7 +22,6 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/stuck"
 )
 
 // maxWaiting keeps the list short while a whole fleet starts.
@@ -32,7 +31,7 @@ const maxWaiting = 5
 // error such as missing capacity would otherwise stay hidden until the deadline.
 func (r *Report) waiting() (lines []Line) {
 	for _, i := range r.Items {
-		if i.Health == health.Progressing && stuck.HasQuote(i.Message) {
+		if i.Health == health.Progressing && i.providerReports {
 			lines = append(lines, Line{i.Health, describe(i)})
 		}
 	}

@@ -42,7 +42,7 @@ func TestLatenessIncludesChildCreation(t *testing.T) {
 	a := actorWith()
 	a.Clock = clocktesting.NewFakePassiveClock(Noon.Add(40 * time.Second))
 	before := secondsLate(g, lateness.Activation)
-	g.Expect(a.createMachine(t.Context(), o, desired.NewMachine(o), o.Message)).Error().NotTo(HaveOccurred())
+	g.Expect(a.createMachine(t.Context(), o, desired.NewMachine(o), causeFor(o, o.Message))).Error().NotTo(HaveOccurred())
 	g.Expect(secondsLate(g, lateness.Activation) - before).To(BeNumerically("~", 40, 0.001))
 }
 

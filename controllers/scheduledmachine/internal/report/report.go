@@ -92,6 +92,7 @@ func Compute(in Input) Report {
 // computeStatus fills in the status of b.updated, and notes in b.refreshAt when the passing of time will change it.
 func (b *builder) computeStatus() {
 	measured := measureOutcome(b.Snapshot)
+	outcome.NoteProviderReport(measured, b.Findings.Explanation.Cause != "")
 	b.scheduleRefresh(b.RequeueAt(outcome.NextDeadline(measured))) // RequeueAt only converts real time to the clock of b.Now.
 	b.scheduleRefresh(b.Now.Add(b.Findings.Explanation.RecheckAfter))
 

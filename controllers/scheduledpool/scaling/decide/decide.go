@@ -39,6 +39,8 @@ type Step struct {
 	Claim bool
 	// Cause explains a change of size. The controller completes it for the Event and the log.
 	Cause string
+	// FollowsSchedule is true if that cause is the state of the deciding schedule.
+	FollowsSchedule bool
 	// Shutdowns has an entry for each Machine that takes part in shutdownNotice, shutdownWhenIdle or the manager's drain, by name.
 	Shutdowns map[string]shutdown.PoolRecord
 	// NewDrains names the Machines in the stage Draining that need a new request.
@@ -72,6 +74,7 @@ func Next(o *Observed, realNow time.Time) Step {
 	case d.Obstacle != nil:
 		d.Condition = notScaling(d.Obstacle.Reason, d.Obstacle.Message)
 		d.Cause = cmp.Or(o.Target.Deciding.State.Message, d.Obstacle.Message)
+		d.FollowsSchedule = true
 		if pinned {
 			d.State = o.Current
 		}
@@ -172,6 +175,7 @@ func (o *Observed) leaveToOwner(d Step, replicasPin, boundsPin *ownership.Pin) S
 // followSchedule completes the decision for a pool whose size the schedule controls.
 func (o *Observed) followSchedule(d Step) Step {
 	d.Cause = o.Target.Deciding.State.Message
+	d.FollowsSchedule = true
 	d.Claim = o.hasUnownedReplicas()
 	if o.isTakenOver() {
 		d.Claim = o.ownsFields()
