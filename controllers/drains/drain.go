@@ -71,6 +71,7 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	state.Attempt.Request = report.Progress.Started.UTC()
 	if report.IsOver && match.Node != nil && request.Cordon().IsOn(match.Node) {
 		state.Attempt.CordonedNode = match.Node.Name
+		state.Attempt.CordonOrigin = shutdown.OriginOfCordon(match.Node)
 	}
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)

@@ -36,13 +36,22 @@ func Of(raw *metav1.FieldsV1) *fieldpath.Set {
 	return set
 }
 
-// Managers returns the field managers that own the field at a path, such as "spec", "replicas".
-func Managers(o metav1.Object, path ...any) sets.Set[string] {
-	field, managers := fieldpath.MakePathOrDie(path...), sets.Set[string]{}
+// Entries returns the entries of metadata.managedFields that own the field at a path, such as "spec", "replicas".
+func Entries(o metav1.Object, path ...any) (owners []metav1.ManagedFieldsEntry) {
+	field := fieldpath.MakePathOrDie(path...)
 	for _, entry := range o.GetManagedFields() {
 		if Of(entry.FieldsV1).Has(field) {
-			managers.Insert(entry.Manager)
+			owners = append(owners, entry)
 		}
+	}
+	return owners
+}
+
+// Managers returns the field managers of the [Entries] for a path.
+func Managers(o metav1.Object, path ...any) sets.Set[string] {
+	managers := sets.New[string]()
+	for _, entry := range Entries(o, path...) {
+		managers.Insert(entry.Manager)
 	}
 	return managers
 }

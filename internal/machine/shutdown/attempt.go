@@ -28,6 +28,8 @@ type Attempt struct {
 	Request time.Time `json:"request,omitzero"`
 	// CordonedNode names the Node if the drain is over and that had its cordon. Without the cordon, it can get new Pods.
 	CordonedNode string `json:"cordonedNode,omitempty"`
+	// CordonOrigin is the [OriginOfCordon] of that Node. It shows a cordon that was removed and set again while nobody watched.
+	CordonOrigin string `json:"cordonOrigin,omitempty"`
 	// IsOver is true if the Machine may be deleted, because its Node is drained or the timeouts have expired.
 	IsOver bool `json:"over,omitempty"`
 	// IsLeftToClusterAPI is true if it is over because Cluster API has to drain the Node.
@@ -49,6 +51,6 @@ func (a Attempt) IsZero() bool { return !a.IsOver && !a.IsRefused && a.Message =
 
 // Ends reports whether the answer permits the removal of the Machine. node is the CordonedNode as it is now, or nil if that is unknown.
 func (a Attempt) Ends(request Drain, node *corev1.Node) bool {
-	keptCordon := a.CordonedNode == "" || node != nil && request.Cordon().IsOn(node)
+	keptCordon := a.CordonedNode == "" || node != nil && request.Cordon().IsOn(node) && OriginOfCordon(node) == a.CordonOrigin
 	return a.IsOver && !request.Started.IsZero() && a.Request.Equal(request.Started) && keptCordon
 }

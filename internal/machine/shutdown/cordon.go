@@ -17,12 +17,16 @@ limitations under the License.
 package shutdown
 
 import (
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
 )
 
 // These annotations mark a cordon that the manager has set, so that it never removes an administrator's.
@@ -46,6 +50,15 @@ func (d Drain) Cordon() Cordon {
 // HasOwnCordon reports whether the manager has cordoned a Node.
 func HasOwnCordon(node *corev1.Node) bool {
 	return metav1.HasAnnotation(node.ObjectMeta, drainCordonAnnotation) || metav1.HasAnnotation(node.ObjectMeta, reclaimCordonAnnotation)
+}
+
+// OriginOfCordon returns the field managers that own the cordon of a Node, with the times of their last writes.
+func OriginOfCordon(node *corev1.Node) string {
+	var writes []string
+	for _, entry := range fields.Entries(node, "spec", "unschedulable") {
+		writes = append(writes, entry.Manager+" "+ptr.Deref(entry.Time, metav1.Time{}).UTC().Format(time.RFC3339))
+	}
+	return strings.Join(writes, ", ")
 }
 
 // IsOn reports whether a Node has this cordon, or that of another user or controller.

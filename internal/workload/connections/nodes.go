@@ -25,9 +25,11 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/fields"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/watchloop"
 )
@@ -121,17 +123,20 @@ func (n *Nodes) change(apply func(watchloop.Store)) {
 // trim returns the part of a Node that controllers read. Most of its size is in the list of images and in managedFields.
 func trim(node *corev1.Node) *corev1.Node {
 	kept := &corev1.Node{ObjectMeta: node.ObjectMeta, Spec: node.Spec}
-	kept.ManagedFields = nil
 	kept.Status.NodeInfo.BootID = node.Status.NodeInfo.BootID
 	kept.Status.Conditions = make([]corev1.NodeCondition, len(node.Status.Conditions))
 	for i, c := range node.Status.Conditions {
 		kept.Status.Conditions[i] = corev1.NodeCondition{Type: unique.Make(c.Type).Value(), Status: unique.Make(c.Status).Value(), LastHeartbeatTime: c.LastHeartbeatTime, LastTransitionTime: c.LastTransitionTime}
 	}
 
+	managers := sets.New[string]()
 	if slices.ContainsFunc(node.Spec.Taints, isStartupTaint) { // A NodeGate names the controller that keeps adding its taint.
-		managers := fields.Managers(node, "spec", "taints")
-		kept.ManagedFields = slices.DeleteFunc(slices.Clone(node.ManagedFields), func(e metav1.ManagedFieldsEntry) bool { return !managers.Has(e.Manager) })
+		managers = fields.Managers(node, "spec", "taints")
 	}
+	if node.Spec.Unschedulable { // The answer of a drain names who has set the cordon.
+		managers = managers.Union(fields.Managers(node, "spec", "unschedulable"))
+	}
+	kept.ManagedFields = lists.Filter(node.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return managers.Has(e.Manager) })
 	return kept
 }
 
