@@ -17,12 +17,17 @@ limitations under the License.
 package internal_test
 
 import (
+	"fmt"
 	"go/ast"
 	"go/types"
-	"regexp"
+	"path"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+
+	"golang.org/x/tools/go/packages"
+	"golang.org/x/tools/go/types/typeutil"
 )
 
 // nodeWriters lists every function of the manager that changes or deletes a Node.
@@ -35,20 +40,35 @@ var nodeWriters = []string{
 	"controllers/nodes/write.go: write",
 }
 
-// nodeWrite matches a write of package taints, and one of a Kubernetes client whose object is named after a Node.
-var nodeWrite = regexp.MustCompile(`^taints\.(Apply|Write)\(|\.(Apply|Create|Delete|Patch|Update)\(ctx, [^,(]*[nN]ode[,.){]`)
+// writeMethods are the methods with which the clients of controller-runtime and client-go change an object.
+var writeMethods = []string{"Apply", "ApplyStatus", "Create", "Delete", "DeleteAllOf", "Patch", "PatchStatus", "Update", "UpdateStatus"}
+
+// nodeTypes are the types that show that such a method changes a Node, as one of its arguments or as its receiver.
+var nodeTypes = []string{
+	"*k8s.io/api/core/v1.Node",
+	"*k8s.io/client-go/applyconfigurations/core/v1.NodeApplyConfiguration",
+	"k8s.io/client-go/kubernetes/typed/core/v1.NodeInterface",
+}
 
 func TestOnlyTheListedFunctionsWriteNodes(t *testing.T) {
+	config := &packages.Config{Context: t.Context(), Dir: "..", Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo}
+	ofManager, err := packages.Load(config, "./controllers/...", "./internal/...", "./exp/extension")
+	if err != nil || packages.PrintErrors(ofManager) > 0 {
+		t.Fatalf("the packages of the manager cannot be loaded: %v", err)
+	}
+
 	var found []string
-	forEachFile(t, 0, func(name string, file *ast.File) {
-		isOfManager := !strings.HasPrefix(name, "agent/") && !strings.HasPrefix(name, "cmd/")
-		for _, declaration := range file.Decls {
-			function, isFunction := declaration.(*ast.FuncDecl)
-			if isFunction && isOfManager && name != "internal/taints/write.go" && writesNode(function) {
-				found = append(found, name+": "+function.Name.Name)
+	for _, p := range ofManager {
+		for _, file := range p.Syntax {
+			name := path.Join(strings.TrimPrefix(p.PkgPath, modulePrefix), filepath.Base(p.Fset.File(file.Pos()).Name()))
+			for _, declaration := range file.Decls {
+				function, isFunction := declaration.(*ast.FuncDecl)
+				if isFunction && name != "internal/taints/write.go" && writesNode(p.TypesInfo, function) {
+					found = append(found, name+": "+function.Name.Name)
+				}
 			}
 		}
-	})
+	}
 
 	slices.Sort(found)
 	if !slices.Equal(found, nodeWriters) {
@@ -56,11 +76,29 @@ func TestOnlyTheListedFunctionsWriteNodes(t *testing.T) {
 	}
 }
 
-func writesNode(function *ast.FuncDecl) bool {
+func writesNode(info *types.Info, function *ast.FuncDecl) bool {
 	for node := range ast.Preorder(function) {
-		if call, isCall := node.(*ast.CallExpr); isCall && nodeWrite.MatchString(types.ExprString(call)) {
+		if call, isCall := node.(*ast.CallExpr); isCall && isNodeWrite(info, call) {
 			return true
 		}
 	}
 	return false
+}
+
+// isNodeWrite reports whether a call is a write of package taints, or one of a Kubernetes client whose object is a Node.
+func isNodeWrite(info *types.Info, call *ast.CallExpr) bool {
+	callee := typeutil.Callee(info, call)
+	selector, isSelector := call.Fun.(*ast.SelectorExpr)
+	if callee == nil || callee.Pkg() == nil || !isSelector {
+		return false
+	}
+
+	from := callee.Pkg().Path()
+	if from == modulePrefix+"internal/taints" {
+		return callee.Name() == "Apply" || callee.Name() == "Write"
+	}
+
+	isOfClient := from == "sigs.k8s.io/controller-runtime/pkg/client" || strings.HasPrefix(from, "k8s.io/client-go/kubernetes/")
+	isNode := func(e ast.Expr) bool { return slices.Contains(nodeTypes, fmt.Sprint(info.TypeOf(e))) }
+	return isOfClient && slices.Contains(writeMethods, callee.Name()) && (isNode(selector.X) || slices.ContainsFunc(call.Args, isNode))
 }
