@@ -56,9 +56,6 @@ type Keeper struct {
 	Pods func() bool
 	// Attached, if set, reports whether any Pod on the node was set up through aether-cni.
 	Attached func() bool
-	// Serving, if set, reports whether this agent holds the lock of the CNI socket. Only then does the Keeper add a
-	// drop-in beside the inline entry.
-	Serving func() bool
 	// Ask, if set, queries the container runtime for its CNI settings. If the query fails, the Keeper
 	// relies only on the files on disk.
 	Ask func(context.Context) (criconfig.Config, error)

@@ -86,7 +86,7 @@ func newHostWithOnlyDropIn(t *testing.T) *host {
 
 func (h *host) restartAgent() {
 	dir := filepath.Dir(h.path)
-	h.Keeper = &Keeper{Dir: dir, NodeDir: Folder{Name: dir}, Clock: h.now, Ask: containerdOf(h.path, true), Serving: func() bool { return true }}
+	h.Keeper = &Keeper{Dir: dir, NodeDir: Folder{Name: dir}, Clock: h.now, Ask: containerdOf(h.path, true)}
 }
 
 // check queries the runtime, checks the files, and reports whether they needed a repair.
@@ -117,12 +117,11 @@ func TestKeeperStopsRepairingOnceTheDropInIsLoaded(t *testing.T) {
 
 func TestKeeperWritesNoDropInThatMayNotWork(t *testing.T) {
 	for name, change := range map[string]func(*host){
-		"containerd 1":         func(h *host) { h.Ask = containerdOf(h.path, false) },
-		"no answer":            func(h *host) { h.Ask = unanswered },
-		"no runtime":           func(h *host) { h.Ask = nil },
-		"another directory":    func(h *host) { h.Ask = containerdOf(filepath.Join(t.TempDir(), "n.conflist"), true) },
-		"another agent serves": func(h *host) { h.Serving = func() bool { return false } },
-		"a dangling symlink":   func(h *host) { h.Expect(os.Symlink("missing", filepath.Dir(h.dropIn))).To(Succeed()) },
+		"containerd 1":       func(h *host) { h.Ask = containerdOf(h.path, false) },
+		"no answer":          func(h *host) { h.Ask = unanswered },
+		"no runtime":         func(h *host) { h.Ask = nil },
+		"another directory":  func(h *host) { h.Ask = containerdOf(filepath.Join(t.TempDir(), "n.conflist"), true) },
+		"a dangling symlink": func(h *host) { h.Expect(os.Symlink("missing", filepath.Dir(h.dropIn))).To(Succeed()) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			h := newHost(t)
@@ -254,7 +253,6 @@ func TestKeeperBecomesReadyBesideAWriterThatRestoresItsFile(t *testing.T) {
 	k := startKeeper(t, h.Dir, func(k *Keeper) {
 		k.NodeDir = h.NodeDir
 		k.Ask = h.Ask
-		k.Serving = h.Serving
 		k.Reasserted = func() { write(t, h.path, plain) }
 	})
 	h.Eventually(k.Steady, timeouts.Unit).Should(Succeed())

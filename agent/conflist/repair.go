@@ -64,8 +64,8 @@ func (k *Keeper) repair() (repaired string, err error) {
 // ensureEntry puts aether-cni where the container runtime loads it, and reports whether that was a repair.
 //
 // A drop-in survives when the primary CNI rewrites its file, so that file needs no repair once the runtime has loaded
-// the drop-in. The inline entry stays until that rewrite. Agents up to v0.1.9 delete the drop-in if they find an inline
-// entry, so removing it during a rollout could leave no entry at all.
+// the drop-in. An inline entry that is already there stays until that rewrite. It protects Pods after a downgrade of
+// containerd, and removing it would be one more edit of a file that the primary CNI owns.
 func (k *Keeper) ensureEntry(path string, data []byte) (bool, error) {
 	runtime := k.lastRuntimeConfig()
 	if needsDropIn(path, data, runtime.reported) {
@@ -98,12 +98,9 @@ func (k *Keeper) ensureEntry(path string, data []byte) (bool, error) {
 	return k.ensureInline(path)
 }
 
-// mayWriteDropIn reports whether the runtime should be able to use a drop-in, and this agent serves the socket. An
-// earlier agent that still serves it would attach each Pod once for each entry.
+// mayWriteDropIn reports whether the runtime should be able to use a drop-in.
 func (k *Keeper) mayWriteDropIn(path string, data []byte) bool {
-	runtime := k.lastRuntimeConfig()
-	isServing := k.Serving != nil && k.Serving()
-	return isServing && runtime.expectsDropIn() && k.checkBinaries(path, data, true) == nil
+	return k.lastRuntimeConfig().expectsDropIn() && k.checkBinaries(path, data, true) == nil
 }
 
 // keepDropIn makes the drop-in match the entry that was last observed, and reports whether it wrote the file. It only

@@ -80,7 +80,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	cni := &server.Server{Socket: a.Socket, Dir: a.Record, Network: a.Network, Log: a.Log.WithName("cni"), Observe: observeCNICall}
 	keeper := &conflist.Keeper{
 		Dir: a.Conflists, Bin: a.Plugins, Log: a.Log.WithName("conflist"), Reasserted: reasserts.Inc,
-		Pods: a.hasPodSandboxes, Attached: cni.Attached, Serving: cni.Serving,
+		Pods: a.hasPodSandboxes, Attached: cni.Attached,
 		NodeDir: hostDir(a.Conflists, a.NodeConflists), NodeBin: hostDir(a.Plugins, a.NodePlugins),
 	}
 
