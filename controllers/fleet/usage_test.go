@@ -200,7 +200,6 @@ var situations = map[string]struct {
 	},
 	"pause that delays nothing": {
 		at: "19:00", change: func(o *office) {
-			o.PublishesVerdicts = true
 			o.pause(o.desk.Object, o.workers.Deployment)
 		},
 		until:    "21:00",

@@ -124,7 +124,6 @@ func TestColumnStatusMetricsAndHeadlampShowTheRankOfEveryReason(t *testing.T) {
 	machines.Delete(machines.workers.Deployment)
 	pools := newOffice(t)
 	pools.Delete(pools.desk.Object)
-	pools.PublishesVerdicts = true
 	now := machines.Clock.Now()
 	var cases []string
 	for _, row := range health.Reasons {
@@ -212,7 +211,6 @@ func TestPoolWithAnIgnoredScheduleVariableHasARowAndASeries(t *testing.T) {
 
 func TestHolidayListThatRunsOutHasOneSeriesAndOneLineForAllItsUsers(t *testing.T) {
 	o := newOffice(t)
-	o.PublishesVerdicts = true
 	o.Delete(o.desk.Object)
 	o.selectSecondCluster()
 	holidays := &v1alpha1.SharedSchedule{Spec: v1alpha1.Schedule{OnDemand: true, CoversUntil: "2026-11-24"}}

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package health judges conditions by one table of reasons. The manager publishes the result as a verdict, and
-// sets the Stalled condition from it. Readers use the same functions for an object that has no verdict.
+// sets the Stalled condition from it. Readers use the same functions to notice a verdict that is overdue.
 package health
 
 import (

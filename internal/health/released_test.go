@@ -56,8 +56,8 @@ func TestPublishedAcceptsTheVerdictsOfARelease(t *testing.T) {
 			data, err := os.ReadFile("../../hack/compatibility/released/stored/" + file + ".yaml")
 			g.Expect(err).NotTo(HaveOccurred())
 			g.Expect(yaml.UnmarshalStrict(data, row.object)).To(Succeed())
-			verdict, isCurrent := health.Published(row.object)
-			g.Expect(isCurrent).To(BeTrue(), "the checksum of the conditions must not change")
+			verdict, _ := health.Published(row.object)
+			g.Expect(health.Basis(row.object.GetConditions())).To(Equal(health.Stored(row.object).Basis), "the checksum of the conditions must not change")
 			g.Expect(verdict.Health.String() + " " + verdict.Reason).To(Equal(row.want))
 		})
 	}

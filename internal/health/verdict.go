@@ -20,7 +20,6 @@ import (
 	"fmt"
 	"hash/fnv"
 	"slices"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/cluster-api/util/conditions"
@@ -66,7 +65,7 @@ func Stored(o conditions.Getter) *v1alpha1.Verdict {
 	return nil
 }
 
-// Basis returns the checksum that ties a verdict to the conditions of its object.
+// Basis returns the value of status.verdict.basis. The Headlamp plugin and scripts compare it with the conditions.
 func Basis(all []metav1.Condition) string {
 	hash := fnv.New32a()
 	for _, c := range all {
@@ -75,21 +74,11 @@ func Basis(all []metav1.Condition) string {
 	return fmt.Sprintf("%08x", hash.Sum32())
 }
 
-// Published returns the verdict that the manager has published. It returns false if there is none, because the manager
-// or the CRD is from an earlier release, or if such a manager has changed the conditions since.
+// Published returns the verdict that the manager has published. It returns false if there is none yet.
 func Published(o conditions.Getter) (Finding, bool) {
 	v := Stored(o)
-	if v == nil || v.Basis != Basis(o.GetConditions()) {
+	if v == nil || v.Severity == "" {
 		return Finding{}, false
 	}
 	return FindingOf(*v), true
-}
-
-// Read returns the published verdict, or else judges the conditions as the manager would.
-func Read(o conditions.Getter, now time.Time) (f Finding, published bool) {
-	f, published = Published(o)
-	if !published {
-		f = JudgeObject(o, now)
-	}
-	return f, published
 }

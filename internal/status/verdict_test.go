@@ -37,7 +37,7 @@ func withCondition(sm *v1alpha1.ScheduledMachine, conditionType string, is metav
 	return sm
 }
 
-func TestWritePublishesAVerdictThatOnlyItsOwnConditionsConfirm(t *testing.T) {
+func TestWritePublishesAVerdictWithTheChecksumOfItsConditions(t *testing.T) {
 	g := NewWithT(t)
 	c, _, read := setUp(t)
 	sm := withCondition(read, v1alpha1.ReadyCondition, metav1.ConditionFalse, v1alpha1.NodeMissingReason)
@@ -45,11 +45,7 @@ func TestWritePublishesAVerdictThatOnlyItsOwnConditionsConfirm(t *testing.T) {
 	f, published := health.Published(sm)
 	g.Expect(published).To(BeTrue())
 	g.Expect(f).To(Equal(health.Problem.Because(v1alpha1.NodeMissingReason, "")))
-
-	afterRollback := withCondition(sm, v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.MachineReadyReason)
-	f, published = health.Read(afterRollback, time.Now())
-	g.Expect(published).To(BeFalse())
-	g.Expect(f.Health).To(Equal(health.OK))
+	g.Expect(sm.Status.Verdict.Basis).To(Equal(health.Basis(sm.Status.Conditions)))
 }
 
 func TestPublishShowsAFailedWindowDuringAPauseThatDelaysNothing(t *testing.T) {

@@ -49,9 +49,12 @@ type lag struct {
 
 // findLag compares the status of an object with its spec, and with the times that it announces.
 func (e *examiner) findLag(o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) (found lag) {
+	_, isPublished := health.Published(o)
 	switch {
 	case !conditions.Has(o, v1alpha1.ReadyCondition):
 		return lag{fields.EditedAt(o), "The object has no status yet"}
+	case !isPublished:
+		return lag{fields.EditedAt(o), "The status has no verdict, because a release before v0.1.5 wrote it"}
 	case observedGeneration != o.GetGeneration():
 		found = lag{fields.EditedAt(o), "The status describes an earlier spec"}
 	}

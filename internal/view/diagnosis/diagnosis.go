@@ -210,7 +210,7 @@ func (e *examiner) verdict(who Subject) *Verdict {
 // judge sets the verdict on an object from its status. nextChange and measured are zero for kinds that lack them.
 func (e *examiner) judge(who Subject, o status.Object, observedGeneration int64, nextChange time.Time, measured *v1alpha1.Outcome) *Verdict {
 	v := e.verdict(who)
-	v.Finding, v.Published = health.Read(o, e.Now)
+	v.Finding, v.Published = health.Published(o)
 	v.ProviderReports = measured != nil && measured.ProviderReports
 	switch {
 	case !v.Published:

@@ -102,6 +102,12 @@ func (f *fleet) failMachine(reason string) {
 }
 
 func (f *fleet) diagnose() diagnosis.Result {
+	for _, o := range []status.Object{f.sm, f.sp, f.installation} {
+		if _, isPublished := health.Published(o); !isPublished {
+			status.Publish(o, noon)
+		}
+	}
+
 	objects := &diagnosis.Fleet{
 		Now:               noon,
 		ScheduledMachines: []v1alpha1.ScheduledMachine{*f.sm},
@@ -111,6 +117,7 @@ func (f *fleet) diagnose() diagnosis.Result {
 		SharedSchedule:    func(client.ObjectKey) *v1alpha1.SharedSchedule { return f.office },
 	}
 	if f.office != nil {
+		status.Publish(f.office, noon)
 		objects.SharedSchedules = []v1alpha1.SharedSchedule{*f.office}
 	}
 	if f.unreachable {
@@ -386,4 +393,15 @@ func TestVerdictIgnoresAStaleOutageInNodeTaintedDuringAShutdown(t *testing.T) {
 	set(f.sm, v1alpha1.NodeTaintedCondition, metav1.ConditionUnknown, v1alpha1.ClusterUnreachableReason)
 	status.Publish(f.sm, noon)
 	NewWithT(t).Expect(f.diagnose().Verdict(f.host.Subject).Reason).To(Equal(v1alpha1.HostNotDeletedReason))
+}
+
+func TestStatusWithoutAVerdictIsOutOfDate(t *testing.T) {
+	f := newFleet()
+	result := diagnosis.Diagnose(&diagnosis.Fleet{
+		Now: noon, ScheduledMachines: []v1alpha1.ScheduledMachine{*f.sm},
+		Cluster:        func(client.ObjectKey) *clusterv1.Cluster { return f.cluster },
+		SharedSchedule: func(client.ObjectKey) *v1alpha1.SharedSchedule { return f.office },
+	}, []*diagnosis.Hosts{f.host})
+
+	NewWithT(t).Expect(result.Verdict(f.host.Subject).State()).To(Equal("Unknown: " + diagnosis.StaleReason))
 }

@@ -29,6 +29,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 )
 
@@ -114,8 +116,22 @@ func (f *Fleet) Book(cluster, name string, delay, length time.Duration) *v1alpha
 	return add(f, name, booking)
 }
 
-// Client returns a client with copies of the objects.
+// Publish gives each object with a status its verdict, as the manager would, unless the test has set one.
+func (f *Fleet) Publish() {
+	for _, o := range f.Objects {
+		withStatus, hasConditions := o.(status.Object)
+		if !hasConditions {
+			continue
+		}
+		if verdict := health.Stored(withStatus); verdict != nil && verdict.Basis != health.Basis(withStatus.GetConditions()) {
+			status.Publish(withStatus, f.Now)
+		}
+	}
+}
+
+// Client returns a client with copies of the objects, after [Fleet.Publish].
 func (f *Fleet) Client() client.Client {
+	f.Publish()
 	scheme := runtime.NewScheme()
 	utilruntime.Must(errors.Join(clusterv1.AddToScheme(scheme), v1alpha1.AddToScheme(scheme)))
 	return fake.NewClientBuilder().WithScheme(scheme).WithObjects(f.Objects...).Build()

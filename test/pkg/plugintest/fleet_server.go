@@ -80,6 +80,7 @@ type FleetServer struct {
 // LogInToFleet starts a [FleetServer], and points the plugin's kubeconfig at it.
 func LogInToFleet(t *testing.T, f *fleetfixture.Fleet) *FleetServer {
 	t.Helper()
+	f.Publish()
 	s, address := serve(t, f.Objects)
 	LogIn(t, address)
 	return s

@@ -48,6 +48,7 @@ func TestExplainWaitsForTheFirstStatusOfANewScheduledMachine(t *testing.T) {
 		desk := f.Machine(f.Cluster("dev").Name, "desk", v1alpha1.Schedule{OnDemand: true}, false)
 		desk.CreationTimestamp = metav1.NewTime(f.Now.Add(-row.age))
 		conditions.Set(desk, metav1.Condition{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: "Inactive"})
+		f.Publish()
 		reconciled := desk.DeepCopy()
 		desk.Status = v1alpha1.ScheduledMachineStatus{}
 

@@ -90,7 +90,7 @@ func (r *explainRun) verdictOn(ctx context.Context, management live.Reader, ref 
 		return row, found
 	}
 
-	own, _ := health.Read(o.(conditions.Getter), time.Now())
+	own, _ := health.Published(o.(conditions.Getter))
 	own.Message = timezone.ConvertTimestamps(own.Message, r.zoneOf(ctx, management, ref))
 	row.Raise(own)
 	return row, true
