@@ -244,8 +244,8 @@ spec:
                 properties:
                   basis:
                     description: |-
-                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, an earlier
-                      manager has updated the status since, and all verdicts of the object are outdated. It is the 32-bit FNV-1a hash
+                      basis is a checksum of the conditions, and is set only in status.verdict. If it does not match them, all
+                      verdicts of the object are outdated. It is the 32-bit FNV-1a hash
                       of the type, status and reason of each condition, as 8 hexadecimal digits.
                     maxLength: 8
                     type: string

@@ -33,10 +33,10 @@ var copies = []struct {
 	// hashes maps each Cluster API function to the hash of its source when our code was last compared with it.
 	hashes map[string]string
 }{
-	{"controllers/scheduledmachine/internal/observe/drain.go and internal/kube/capi/control_plane.go", "machine/machine_controller.go", map[string]string{
+	{"internal/machine/handover/handover.go and internal/kube/capi/control_plane.go", "machine/machine_controller.go", map[string]string{
 		"isDeleteNodeAllowed": "7abd3e100974",
 	}},
-	{"controllers/scheduledmachine/internal/state/drain.go and internal/machine/shutdown", "machine/machine_controller.go", map[string]string{
+	{"controllers/scheduledmachine/internal/state/drain.go and internal/machine/handover", "machine/machine_controller.go", map[string]string{
 		"isNodeDrainAllowed":              "e276fee2367b",
 		"isNodeVolumeDetachingAllowed":    "9e777b17b3ce",
 		"nodeDrainTimeoutExceeded":        "b27a9b6cd352",
@@ -46,7 +46,7 @@ var copies = []struct {
 		"drainNode":                "40970ae78f45",
 		"shouldWaitForNodeVolumes": "d1d96fea8e82",
 	}},
-	{"internal/machine/shutdown/blocking_pods.go", "machine/drain/filters.go", map[string]string{
+	{"internal/machine/closing/pods.go", "machine/drain/filters.go", map[string]string{
 		"daemonSetFilter":              "97ff23eb1bdb",
 		"mirrorPodFilter":              "359392e92455",
 		"drainLabelFilter":             "11c91cef457d",

@@ -63,7 +63,7 @@ func Next(f Facts) shutdown.Stage {
 // Its callers are drain in controllers/scheduledmachine/internal/act/shutdown.go, and in controllers/drains/drain.go.
 func (d *Drainer) Drain(ctx context.Context, r DrainRequest) DrainReport {
 	a := d.newAttempt(ctx, r)
-	if report, isLeftToClusterAPI := a.handOverAtOnce(ctx); isLeftToClusterAPI { // handover.go, the exception
+	if report, isException := a.handOverAtOnce(ctx); isException { // handover.go
 		return report
 	}
 	if a.awaitsCordon() { // The cache shows that a request would be too early.

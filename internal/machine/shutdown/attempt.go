@@ -22,7 +22,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// Attempt is the answer to the request for a drain: the result of the manager's latest attempt.
+// Attempt is the answer to a pool's request for a drain: the result of the manager's latest attempt.
 type Attempt struct {
 	// Request is the start of the drain that is answered.
 	Request time.Time `json:"request,omitzero"`
