@@ -41,8 +41,8 @@ import (
 // A host that waits for the long timeout fails its spec.
 const shortTimeout, longTimeout = "15s", "1h"
 
-// closing describes a host. It also has the Pods of addUsualPods.
-type closing struct {
+// closingHost describes a host. It also has the Pods of addUsualPods.
+type closingHost struct {
 	name, description string
 	volumeTimeout     string
 	prepare           func(host)
@@ -52,7 +52,7 @@ type closing struct {
 	losesVolume      bool
 }
 
-var closings = []closing{{
+var closings = []closingHost{{
 	name: "quiet", description: "whose Pods all leave", volumeTimeout: longTimeout,
 	prepare: func(host) {},
 }, {
@@ -121,7 +121,7 @@ func finishJobWithVolume(h host) {
 	expectations.SetVolumes(ctx, workload.Client, string(h))
 }
 
-func (c closing) hostOf(drainer string) host { return host(drainer + "-" + c.name) }
+func (c closingHost) hostOf(drainer string) host { return host(drainer + "-" + c.name) }
 
 var listOfPods = regexp.MustCompile(`Still running \((\d+)\): ([^ ,]+(?:, [^ ,]+)*)(?: and (\d+) more)?\.(?: |$)`)
 
@@ -188,7 +188,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		poolHosts []host
 	)
 
-	forEachHost := func(visit func(c closing, drainer string, h host)) {
+	forEachHost := func(visit func(c closingHost, drainer string, h host)) {
 		for _, c := range closings {
 			for _, drainer := range drainers {
 				visit(c, drainer, c.hostOf(drainer))
@@ -202,7 +202,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		window := environment.Window(opening, end)
 
 		By("starting the hosts")
-		forEachHost(func(c closing, _ string, h host) {
+		forEachHost(func(c closingHost, _ string, h host) {
 			schedules[h] = expectations.Create(ctx, env.Client, environment.ScheduledMachine(withControlPlane, string(h), func(sm *v1alpha1.ScheduledMachine) {
 				sm.Spec.Schedule = window
 				sm.Spec.NodeDrainTimeout = shortTimeout
@@ -219,7 +219,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		}))
 
 		By("adding their Pods")
-		forEachHost(func(c closing, drainer string, h host) {
+		forEachHost(func(c closingHost, drainer string, h host) {
 			Eventually(expectations.Condition(ctx, env.Client, schedules[h], v1alpha1.ReadyCondition)).Should(Equal("True/Ready"))
 			h.leaveDrainTo(drainer)
 			h.delayShutdown()
@@ -241,7 +241,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		By("closing the window")
 		recordDeletedPods()
 		now.Jump(end)
-		forEachHost(func(c closing, _ string, h host) {
+		forEachHost(func(c closingHost, _ string, h host) {
 			if c.duringVolumeWait != nil {
 				Eventually(h.waitsForVolumes).Should(BeTrue(), string(h))
 				c.duringVolumeWait(h)
@@ -249,7 +249,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 		})
 	})
 
-	forEachHost(func(c closing, drainer string, h host) {
+	forEachHost(func(c closingHost, drainer string, h host) {
 		It("a host "+c.description+" is deleted and reports exactly its loss, under the drain of "+drainer, func() {
 			lost := h.lostPods()
 			Expect(lost).To(HaveLen(c.lostPods))
