@@ -59,18 +59,21 @@ func (p Pool) Verdict() (health.Finding, bool) {
 	if c == nil || c.ObservedGeneration != p.GetGeneration() {
 		return health.Finding{}, false
 	}
-	severity := severityOf(*c)
+	severity := p.severityOf(*c)
 	return severity.Because(c.Reason, strings.TrimPrefix(c.Message, severity.String()+": ")), true
 }
 
 // severityOf returns the severity of a ScheduleVerdict condition. The status True covers OK, Progressing and Warning.
-func severityOf(c metav1.Condition) health.Health {
+func (p Pool) severityOf(c metav1.Condition) health.Health {
+	// Unless the schedule itself is disabled, it is the feature gate that disables it.
+	isGateOff := c.Reason == v1alpha1.DisabledReason && conditions.GetReason(p, ReplicasScheduledCondition) != v1alpha1.DisabledReason
+
 	switch {
 	case c.Status == metav1.ConditionFalse:
 		return health.Problem
 	case c.Status == metav1.ConditionUnknown:
 		return health.Unknown
-	case !health.IsKnown(c.Reason), c.Reason == v1alpha1.DisabledReason: // Such a pool is Disabled only by the feature gate.
+	case isGateOff, !health.IsKnown(c.Reason):
 		return health.Warning
 	default:
 		return min(health.RuleOf(c.Reason).Health, health.Warning)

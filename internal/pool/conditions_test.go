@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 
@@ -37,9 +38,7 @@ func TestVerdictKeepsItsSeverityWhateverItsMessageSays(t *testing.T) {
 	}
 	for _, row := range health.Reasons {
 		for _, reason := range row.Names {
-			if reason != v1alpha1.DisabledReason {
-				findings = append(findings, health.Of(reason, ""))
-			}
+			findings = append(findings, health.Of(reason, ""))
 		}
 	}
 
@@ -48,6 +47,9 @@ func TestVerdictKeepsItsSeverityWhateverItsMessageSays(t *testing.T) {
 		c := pool.VerdictCondition(want)
 		c.Message = "Something else"
 		conditions.Set(md, c)
+		if want.Health == health.OK { // The verdict repeats the reason of the schedule, such as Disabled.
+			conditions.Set(md, metav1.Condition{Type: pool.ReplicasScheduledCondition, Status: metav1.ConditionFalse, Reason: want.Reason})
+		}
 
 		verdict, _ := pool.Of(md).Verdict()
 		NewWithT(t).Expect(verdict).To(Equal(want.Health.Because(want.Reason, c.Message)))
