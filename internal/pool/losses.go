@@ -81,9 +81,10 @@ func (p Pool) WindowFailure() *v1alpha1.FailedWindow {
 		return failed
 	}
 
-	// The list replaces up to half of the details, so that a verdict does not cut it.
+	// The list replaces up to half of the details, so that a verdict does not cut it. A message that v0.1.17 has stored ends with
+	// its own list.
 	const listEnd = 900
 	list := status.Shorten(" Machines with losses (see the pool's Events): "+strings.Join(losses.Machines, ", "), listEnd/2)
-	failed.Message = status.Shorten(failed.Message, listEnd-len(list)) + list
+	failed.Message = status.ShortenMiddle(failed.Message, listEnd-len(list)) + list
 	return failed
 }

@@ -68,6 +68,14 @@ func Shorten(message string, limit int) string {
 	return strings.ToValidUTF8(message[:limit], "") + " …"
 }
 
+// ShortenMiddle is like [Shorten], but keeps the start and the end of the message.
+func ShortenMiddle(message string, limit int) string {
+	if len(message) <= limit {
+		return message
+	}
+	return Shorten(message, limit/2) + " " + strings.ToValidUTF8(message[len(message)-limit/2:], "")
+}
+
 // JoinTruncated joins the first five items with commas, and appends the number of remaining items.
 func JoinTruncated(all []string) string {
 	const limit = 5

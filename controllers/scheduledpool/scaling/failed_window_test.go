@@ -17,6 +17,7 @@ limitations under the License.
 package scaling
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -183,7 +184,7 @@ func TestFailureReportsALostVolumeBesideTheTimedOutDrainOfAnotherMachine(t *test
 }
 
 func TestLostVolumeKeepsTheNamesOfTheMachinesThatLostPodsBefore(t *testing.T) {
-	const ofRelease = "The drain of Machine first timed out. Other Machines with losses (see the pool's Events): second"
+	ofRelease := "The drain of Machine first timed out. " + strings.Repeat("team/db, ", 89) + "… Other Machines with losses (see the pool's Events): second"
 	for name, row := range map[string]struct {
 		message string
 		losses  pool.Losses
@@ -202,6 +203,11 @@ func TestLostVolumeKeepsTheNamesOfTheMachinesThatLostPodsBefore(t *testing.T) {
 		g.Expect(storeFailure(f)).To(Equal("True"+v1alpha1.VolumeDetachTimedOutReason), name)
 		g.Expect(pool.Of(f.MD).WindowFailure().Message).To(MatchRegexp("(?s)"+row.want), name)
 	}
+
+	md := &clusterv1.MachineDeployment{}
+	conditions.Set(md, metav1.Condition{Type: pool.WindowFailedCondition, Status: metav1.ConditionTrue, Reason: v1alpha1.DrainTimedOutReason, Message: ofRelease})
+	pool.Losses{Machines: []string{"third"}, IsIncomplete: true}.SetOn(md)
+	NewWithT(t).Expect(pool.Of(md).WindowFailure().Message).To(MatchRegexp(` first .* second .*: third$`), "so does another timeout")
 }
 
 func TestFailureEndsWhenAUserStopsThePoolButALaterOneIsStored(t *testing.T) {

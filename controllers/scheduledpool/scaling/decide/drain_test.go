@@ -180,9 +180,10 @@ func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.
 	for name, row := range map[string]struct {
 		attempt shutdown.Attempt
 		want    OmegaMatcher
+		losses  []string
 	}{
-		"a Pod remains": {shutdown.Attempt{Message: "Pod team/db: cannot evict pod"}, HaveField("Message", MatchRegexp("^Machine a was deleted during its drain.* team/db"))},
-		"it is drained": {drained, BeNil()},
+		"a Pod remains": {shutdown.Attempt{Message: "Pod team/db: cannot evict pod"}, HaveField("Message", MatchRegexp("^Machine a was deleted during its drain.* team/db")), []string{"a"}},
+		"it is drained": {drained, BeNil(), nil},
 	} {
 		f := poolDrainedByManager(2)
 		f.Settle()
@@ -190,7 +191,10 @@ func TestMachineThatOthersDeleteDuringTheManagersDrainFailsTheWindow(t *testing.
 		f.Machines[0].DeletionTimestamp = &metav1.Time{Time: f.Now}
 		o := f.Observe()
 		o.SkipsInterruptedDrains = len(o.InterruptedDrains()) > 0
-		NewWithT(t).Expect(o.Failure(decide.Next(o, f.Now), f.Now)).To(row.want, name)
+		step := decide.Next(o, f.Now)
+		failure := o.Failure(step, f.Now)
+		NewWithT(t).Expect(failure).To(row.want, name)
+		NewWithT(t).Expect(o.Losses(step, failure, f.Now).Machines).To(Equal(row.losses), name)
 	}
 }
 

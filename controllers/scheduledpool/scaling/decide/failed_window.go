@@ -38,8 +38,9 @@ import (
 // A Machine can be gone a moment after its drain has ended or its pool has shrunk, so the pool's WindowFailed condition
 // is the only evidence. The status reports it as a failed window.
 
-// maxReplacementBytes leaves half of a verdict for the message of the failure before.
-const maxReplacementBytes = 450
+// A verdict has room for these parts of two failures, and for the name of a Machine. The earlier failure needs more, because it names
+// Machines at its start and at its end.
+const maxLaterFailureBytes, maxEarlierFailureBytes = 250, 500
 
 // Failure returns the WindowFailed condition, or nil. It describes the first failure since a Machine was started, unless
 // that is a timed-out drain, which must not hide a failure that needs a person.
@@ -66,7 +67,7 @@ func (o *Observed) Failure(d Step, realNow time.Time) *metav1.Condition {
 		return found
 	case found != nil && found.Reason != stored.Reason:
 		if found.Reason != v1alpha1.NodeMissingReason && !o.namesAllLosses() { // Only the stored message has the earlier Machines.
-			found.Message = status.Shorten(found.Message, maxReplacementBytes) + " Before that: " + stored.Message
+			found.Message = status.Shorten(found.Message, maxLaterFailureBytes) + " Before that: " + status.ShortenMiddle(stored.Message, maxEarlierFailureBytes)
 		}
 		return found
 	default:

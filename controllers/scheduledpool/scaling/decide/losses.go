@@ -46,6 +46,11 @@ func (o *Observed) Losses(d Step, failure *metav1.Condition, realNow time.Time) 
 	if failure.Status == metav1.ConditionTrue {
 		losses = losses.With(o.machinesWithLosses(d, realNow)...)
 	}
+	if o.SkipsInterruptedDrains {
+		for _, m := range o.InterruptedDrains() {
+			losses = losses.With(m.Machine.Name)
+		}
+	}
 	for _, m := range o.membersThatGaveUpPods() {
 		losses = losses.With(m.Machine.Name)
 	}
