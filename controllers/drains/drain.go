@@ -69,6 +69,9 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 
 	state.Attempt = attemptOf(report)
 	state.Attempt.Request = report.Progress.Started.UTC()
+	if match.Node == nil { // The first attempt after a restart fills the cache.
+		match, _ = r.Nodes.Find(machine)
+	}
 	if report.IsOver && match.Node != nil && request.Cordon().IsOn(match.Node) {
 		state.Attempt.CordonedNode = match.Node.Name
 		state.Attempt.CordonOrigin = shutdown.OriginOfCordon(match.Node)
