@@ -47,7 +47,8 @@ type attempt struct {
 }
 
 // step acts on the Node, and adds what it has learned to the findings. An error ends the attempt, and the next attempt starts
-// again with the first step. To make the drain wait, return an [obstacle]. The timeouts still run.
+// again with the first step. To make the drain wait, return an [obstacle]. The timeouts still run, but no later step does: if they
+// expire meanwhile, the host goes without a signal to its Pods. A step about Pods must do nothing if Skips.Pods is set.
 type step func(context.Context) error
 
 // obstacle is an error whose own text is reported in the status.
