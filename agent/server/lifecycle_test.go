@@ -116,3 +116,15 @@ func dial(t *testing.T, path string) net.Conn {
 	t.Cleanup(func() { _ = conn.Close() })
 	return conn
 }
+
+func TestServingIsTrueOnlyForTheHolderOfTheLock(t *testing.T) {
+	g, dir := NewWithT(t), workdir.ForSockets(t)
+	first := startServer(t, dir)
+	second := newAgent(t, dir).run()
+	g.Eventually(second.log.String, timeouts.Unit).Should(ContainSubstring("waiting for it to exit"))
+	g.Expect(second.Serving()).To(BeFalse())
+
+	g.Expect(first.stop()).To(Succeed())
+	g.Expect(first.Serving()).To(BeFalse())
+	g.Eventually(second.Serving, timeouts.Unit).Should(BeTrue())
+}

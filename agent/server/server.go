@@ -25,6 +25,7 @@ import (
 	"fmt"
 	"net"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -55,8 +56,9 @@ type Server struct {
 	// strings have few possible values, so they are safe to use as metric labels.
 	Observe func(command string, took time.Duration, cause string)
 
-	clock clock.WithTicker // Defaults to the real clock.
-	store *store
+	clock  clock.WithTicker // Defaults to the real clock.
+	store  *store
+	locked atomic.Bool
 }
 
 // Run serves requests until ctx is done, and then finishes the requests in progress. If another agent
@@ -73,6 +75,8 @@ func (s *Server) Run(ctx context.Context) error {
 		return err
 	}
 	defer release()
+	s.locked.Store(true)
+	defer s.locked.Store(false)
 	if s.store, err = openStore(s.Dir, s.Log); err != nil {
 		return err
 	}
@@ -117,6 +121,9 @@ func (s *Server) accept(ctx context.Context, listener *net.UnixListener) error {
 // Attached reports whether any Pod is recorded on disk as set up through aether-cni, by this agent or
 // a previous one.
 func (s *Server) Attached() bool { return len((&store{dir: s.Dir}).files("*.json")) > 0 }
+
+// Serving reports whether this Server holds the lock of the socket.
+func (s *Server) Serving() bool { return s.locked.Load() }
 
 // Ready sends a STATUS request through the socket. A response from any agent on the node counts, so
 // that a new agent can become Ready while the old one still holds the socket.
