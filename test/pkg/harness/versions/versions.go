@@ -20,6 +20,7 @@ package versions
 import (
 	"context"
 	"fmt"
+	"slices"
 	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -40,6 +41,13 @@ func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, afte
 	handle func(watch.Event), options ...client.ListOption,
 ) (stop func() error, err error) {
 	if after == "" {
+		// The first request for a kind starts the API server's cache, which cannot serve a watch from an earlier version.
+		// Version 0 waits for that cache.
+		fromCache := &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}}
+		if err := c.List(ctx, list.DeepCopyObject().(client.ObjectList), append(slices.Clip(options), fromCache)...); err != nil {
+			return nil, fmt.Errorf("waiting for the API server's cache: %w", err)
+		}
+
 		if err := c.List(ctx, list, options...); err != nil {
 			return nil, fmt.Errorf("listing the objects to watch: %w", err)
 		}
@@ -51,7 +59,7 @@ func Watch(ctx context.Context, c client.WithWatch, list client.ObjectList, afte
 	}
 	watcher, err := watchtools.NewRetryWatcherWithContext(ctx, after, &cache.ListWatch{
 		WatchFuncWithContext: func(ctx context.Context, raw metav1.ListOptions) (watch.Interface, error) {
-			return c.Watch(ctx, list.DeepCopyObject().(client.ObjectList), append(options[:len(options):len(options)], &client.ListOptions{Raw: &raw})...)
+			return c.Watch(ctx, list.DeepCopyObject().(client.ObjectList), append(slices.Clip(options), &client.ListOptions{Raw: &raw})...)
 		},
 	})
 	if err != nil {
