@@ -59,7 +59,6 @@ var _ = It("A ScheduledPool with a NodeGate, Aether, the hold and a webhook that
 	Eventually(expectations.Get(ctx, workload.Client, aether)).ShouldNot(BeNil())
 	createNamespace(ctx, workload.Client, gateNamespace)
 	storage := expectations.Create(ctx, workload.Client, environment.DaemonSet("storage"), readyAfter(0), func(ds *appsv1.DaemonSet) { ds.Namespace = gateNamespace })
-	addUnavailableWebhook(ctx, workload.Client)
 	nodeGate := expectations.Create(ctx, env.Client, environment.NodeGate(storage))
 	Eventually(expectations.Get(ctx, env.Client, nodeGate)).Should(HaveField("Finalizers", HaveLen(1)))
 
@@ -74,6 +73,8 @@ var _ = It("A ScheduledPool with a NodeGate, Aether, the hold and a webhook that
 	}
 	beAwake := And(HaveLen(2), HaveEach(HaveField("Spec.Taints", BeEmpty())))
 	Eventually(nodes).Should(beAwake)
+	addUnavailableWebhook(ctx, workload.Client)
+	exemptWake(ctx, env, workload)
 
 	// The gate's agent is fast on the first morning, so that its taint does not hide a missing Aether taint.
 	for day, delay := range []int32{0, 15} {

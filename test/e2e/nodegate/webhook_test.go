@@ -20,7 +20,6 @@ package nodegate_test
 
 import (
 	"context"
-	"strings"
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
@@ -29,9 +28,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/doctest"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images"
 )
 
 const (
@@ -41,14 +40,20 @@ const (
 	gateNamespace = "storage"
 )
 
-// addUnavailableWebhook adds a webhook whose Service has no endpoints, as after the last worker has left. It rejects
-// each write to a Pod or a Lease, except in the namespaces that the guide exempts.
+// addUnavailableWebhook adds a webhook whose Pod runs on a worker, and that answers as after the last worker has left. It rejects
+// each write to a Pod or a Lease.
 func addUnavailableWebhook(ctx context.Context, c client.Client) {
 	GinkgoHelper()
 	createNamespace(ctx, c, webhookNamespace)
+	server := expectations.Create(ctx, c, &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: webhookNamespace, Name: "policy", Labels: map[string]string{"app": "policy"}},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: images.Workload}}},
+	})
+	Eventually(expectations.Get(ctx, c, server)).Should(HaveField("Status.Phase", corev1.PodRunning))
+
 	service := expectations.Create(ctx, c, &corev1.Service{
 		ObjectMeta: metav1.ObjectMeta{Namespace: webhookNamespace, Name: "policy"},
-		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone}, // Without an address, each call fails at once.
+		Spec:       corev1.ServiceSpec{Selector: server.Labels, ClusterIP: corev1.ClusterIPNone}, // Without an address, each call fails at once.
 	})
 	expectations.Create(ctx, c, &admissionv1.ValidatingWebhookConfiguration{
 		ObjectMeta: metav1.ObjectMeta{Name: "policy"},
@@ -59,36 +64,35 @@ func addUnavailableWebhook(ctx context.Context, c client.Client) {
 				Operations: []admissionv1.OperationType{admissionv1.OperationAll},
 				Rule:       admissionv1.Rule{APIGroups: []string{"*"}, APIVersions: []string{"*"}, Resources: []string{"pods", "pods/status", "pods/binding", "leases"}},
 			}},
-			NamespaceSelector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{
-				{Key: corev1.LabelMetadataName, Operator: metav1.LabelSelectorOpNotIn, Values: exemptNamespaces()},
-			}},
 			FailurePolicy:           new(admissionv1.Fail),
 			SideEffects:             new(admissionv1.SideEffectClassNone),
 			AdmissionReviewVersions: []string{"v1"},
 		}},
 	})
-	Eventually(func() error { return c.Create(ctx, expectations.NewPod("probe", ""), client.DryRunAll) }).Should(
-		MatchError(ContainSubstring(`failed calling webhook "policy.example.com"`)))
+	Eventually(createPodIn(ctx, c, webhookNamespace)).Should(beRejected)
 }
 
-// exemptNamespaces returns those namespaces of this cluster that the guide lists for a webhook's namespaceSelector.
-func exemptNamespaces() (namespaces []string) {
-	GinkgoHelper()
-	section, err := doctest.ReadSection("docs/how-to/sleep.md", "Prepare a Cluster without other workers")
-	Expect(err).NotTo(HaveOccurred())
-	_, list, _ := strings.Cut(section.Text, "`namespaceSelector`")
-	for namespace, phrase := range map[string]string{
-		webhookNamespace:          "The webhook's own namespace",
-		metav1.NamespaceSystem:    "`kube-system`",
-		corev1.NamespaceNodeLease: "`kube-node-lease`",
-		agent.Namespace:           "`aether-system`",
-		gateNamespace:             "each DaemonSet that a NodeGate waits for",
-	} {
-		if strings.Contains(list, phrase) {
-			namespaces = append(namespaces, namespace)
-		}
+var beRejected = MatchError(ContainSubstring(`failed calling webhook "policy.example.com"`))
+
+// createPodIn returns a function that makes a dry run.
+func createPodIn(ctx context.Context, c client.Client, namespace string) func() error {
+	return func() error {
+		pod := expectations.NewPod("probe", "")
+		pod.Namespace = namespace
+		return c.Create(ctx, pod, client.DryRunAll)
 	}
-	return namespaces
+}
+
+// exemptWake runs the command that the forecast prints for the webhook.
+func exemptWake(ctx context.Context, env *environment.Environment, workload *environment.Workload) {
+	GinkgoHelper()
+	command := expectations.RunPlugin(ctx, env, "explain", "cluster/"+workload.Cluster.Name,
+		"-o", `jsonpath={.items[*].nextClosing[*].findings[?(@.effect=="PreventsWake")].command}`)
+	Expect(string(command)).To(HavePrefix("kubectl patch"))
+	expectations.Paste(ctx, workload, string(command))
+
+	Eventually(createPodIn(ctx, workload.Client, webhookNamespace)).Should(Succeed())
+	Expect(createPodIn(ctx, workload.Client, metav1.NamespaceDefault)()).To(beRejected)
 }
 
 // createNamespace creates a Namespace that admits privileged Pods.

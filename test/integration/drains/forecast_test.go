@@ -20,8 +20,6 @@ package drains_test
 
 import (
 	"encoding/json"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"time"
@@ -36,7 +34,6 @@ import (
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/controlplane"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/systempods"
@@ -94,20 +91,6 @@ func lostWork(owners ...client.Object) func(Gomega) []string {
 	}
 }
 
-// paste runs a command of the forecast in a shell.
-func paste(cluster *environment.Workload, command string) {
-	GinkgoHelper()
-	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Kubectl)
-	Expect(err).NotTo(HaveOccurred())
-	kubeconfig, err := cluster.WriteKubeconfig("remedy.kubeconfig", cluster.Config())
-	Expect(err).NotTo(HaveOccurred())
-
-	shell := exec.CommandContext(ctx, "/bin/sh", "-c", command)
-	shell.Env = []string{"KUBECONFIG=" + kubeconfig, "HOME=" + GinkgoT().TempDir(), "PATH=" + filepath.Dir(bin.Path(binaries.Kubectl))}
-	output, err := shell.CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), "%s: %s", command, output)
-}
-
 var _ = It("A Cluster without other workers sleeps and wakes without a Warning after the remedies of the forecast", func() {
 	const name = "sleeper"
 	cluster, err := env.AddWorkload(ctx, name, controlplane.Options{
@@ -155,12 +138,12 @@ var _ = It("A Cluster without other workers sleeps and wakes without a Warning a
 	Expect(foreseen.pods).To(And(
 		HaveKeyWithValue("Blocks", HaveLen(2)), HaveKeyWithValue("KeepsVolumes", HaveLen(1)), HaveKeyWithValue("PreventsWake", HaveLen(1)), HaveKeyWithValue("LosesWork", HaveLen(1))))
 	for _, command := range slices.Backward(foreseen.commands) {
-		paste(cluster, command)
+		expectations.Paste(ctx, cluster, command)
 	}
 	Eventually(func() map[string][]string { return foresee("cluster/" + name).pods }).Should(Equal(map[string][]string{"Blocks": foreseen.pods["LosesWork"]}))
 
 	By("undoing the wait for the Job, with the remedy for that wait")
-	paste(cluster, foresee("cluster/" + name).commands[0])
+	expectations.Paste(ctx, cluster, foresee("cluster/" + name).commands[0])
 	Eventually(func() map[string][]string { return foresee("cluster/" + name).pods }).Should(Equal(map[string][]string{"LosesWork": foreseen.pods["LosesWork"]}))
 
 	By("sleeping and waking")

@@ -20,7 +20,6 @@ package drains_test
 
 import (
 	"encoding/json"
-	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
@@ -40,7 +39,6 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
-	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure"
 	infrav1 "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/api/infrastructure/v1beta2"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/infrastructure/backend/simulated"
@@ -166,14 +164,7 @@ func runAdvice(message string, more ...string) string {
 
 func runPlugin(args ...string) []byte {
 	GinkgoHelper()
-	bin, err := binaries.Ensure(ctx, GinkgoWriter, binaries.Plugin)
-	Expect(err).NotTo(HaveOccurred())
-	kubeconfig, err := env.Management.WriteKubeconfig("advice.kubeconfig", env.Management.Config())
-	Expect(err).NotTo(HaveOccurred())
-
-	output, err := exec.CommandContext(ctx, bin.Path(binaries.Plugin), append(args, "--kubeconfig", kubeconfig)...).CombinedOutput()
-	Expect(err).NotTo(HaveOccurred(), string(output))
-	return output
+	return expectations.RunPlugin(ctx, env, args...)
 }
 
 var _ = DescribeTableSubtree("The drain of", func(start starter) {
