@@ -38,11 +38,11 @@ import (
 func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed, d decide.Step) (proceed bool) {
 	now := time.Now()
 	c := o.Failure(d, now)
-	switch err := r.recordLosses(ctx, o, o.Losses(d, c, now)); {
-	case status.IsStaleWrite(err):
-		return false
+	switch isRecorded, err := r.recordLosses(ctx, o, o.Losses(d, c, now)); {
 	case err != nil:
 		ctrl.LoggerFrom(ctx).Error(err, "Failed to store the Machines with losses on the pool")
+	case !isRecorded: // The pool was stale.
+		return false
 	}
 
 	hasFailed := c != nil
@@ -62,21 +62,11 @@ func (r *Reconciler) recordFailedWindow(ctx context.Context, o *decide.Observed,
 }
 
 // recordLosses writes the annotation if it differs. It updates the observed pool, so that the next write does not conflict with this one.
-func (r *Reconciler) recordLosses(ctx context.Context, o *decide.Observed, losses pool.Losses) error {
+func (r *Reconciler) recordLosses(ctx context.Context, o *decide.Observed, losses pool.Losses) (isRecorded bool, _ error) {
 	if slices.Equal(losses.Machines, o.Pool.Losses().Machines) {
-		return nil
+		return true, nil
 	}
-
-	updated := o.Pool.DeepCopyObject().(client.Object)
-	losses.SetOn(updated)
-	patch := client.MergeFromWithOptions(o.Pool.Object, client.MergeFromWithOptimisticLock{})
-	if err := r.Client.Patch(ctx, updated, patch, client.FieldOwner(v1alpha1.FieldManager)); err != nil {
-		return err
-	}
-
-	o.Pool.SetResourceVersion(updated.GetResourceVersion())
-	o.Pool.SetAnnotations(updated.GetAnnotations())
-	return nil
+	return status.Metadata(ctx, client.WithFieldOwner(r.Client, v1alpha1.FieldManager), o.Pool.Object, func(p status.Object) { losses.SetOn(p) })
 }
 
 // skipsInterruptedDrains reports whether Cluster API deletes a host without a drain, although the manager's had not ended.

@@ -28,7 +28,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/pause"
 )
 
-// The scaler requests a drain with the stage Draining and the start of a [shutdown.Drain]. The drainer answers with an [shutdown.Attempt].
+// The scaler requests a drain with the stage Draining and the start of a [shutdown.Drain]. The drainer answers with a [shutdown.Attempt].
 
 // Owners holds a pool and its ScheduledPools. A pause of any of them stops the pool's drains.
 type Owners []shutdown.Owner

@@ -70,7 +70,7 @@ func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, remova
 	for _, m := range o.Members() {
 		m.Stage = planned[m.Machine.Name].Stage
 		m.Since = planned[m.Machine.Name].Since
-		if m.Stage != shutdown.Removing && m.Stage != shutdown.Draining {
+		if !m.Stage.HasBegunToDrain() {
 			members = append(members, m)
 		}
 	}
