@@ -27,7 +27,7 @@ import (
 )
 
 // Latest is the version of the latest release. Tests roll back only to this version.
-const Latest = "v0.1.17"
+const Latest = "v0.1.18"
 
 // Page is the path of the documentation page whose table maps each version to its commit.
 const Page = "docs/reference/releases.md"
