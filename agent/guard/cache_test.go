@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard/replica"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
@@ -53,7 +54,7 @@ func TestCacheTransformsPreserveDecisions(t *testing.T) {
 
 			decide := func(node *corev1.Node, pod corev1.Pod) gate.Decision {
 				agents := []gate.Agent{gate.NewAgent(NewDaemonSet(SelectingPool("a")), []corev1.Pod{pod})}
-				return gate.Decide(gate.Input{Policy: DefaultMaxClosed.policy(), Node: node, Agents: agents, Now: Now})
+				return gate.Decide(gate.Input{Policy: gate.AetherPolicy(replica.DefaultMaxClosed.IntOrString), Node: node, Agents: agents, Now: Now})
 			}
 			g.Expect(decide(keptNode.(*corev1.Node), *keptPod.(*corev1.Pod))).To(Equal(decide(node, pod)))
 		})
@@ -72,7 +73,7 @@ func TestGuardIgnoresANotReadyTaintOnlyIfAGateManagesIt(t *testing.T) {
 		store.Observe(gate.Aether, node, Now)
 		state, _ := store.Get(node)
 		agents := []gate.Agent{gate.NewAgent(NewDaemonSet(), nil)}
-		return gate.Decide(gate.Input{Policy: DefaultMaxClosed.policy(), Node: node, State: state, Agents: agents, Now: Now}).AddReason
+		return gate.Decide(gate.Input{Policy: gate.AetherPolicy(replica.DefaultMaxClosed.IntOrString), Node: node, State: state, Agents: agents, Now: Now}).AddReason
 	}
 	g, registered := NewWithT(t), WithTaints(corev1.Taint{Key: string(key), Effect: corev1.TaintEffectNoSchedule})
 	foreign := cached(registered)

@@ -36,6 +36,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard/replica"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
@@ -81,7 +82,7 @@ func TestReconcileDoesNotTaintFromStaleCache(t *testing.T) {
 			g := NewWithT(t)
 			cached := holding(NewNode(), agentsDaemonSet(), missing.DeepCopy())
 			r, events := leading(cached, holding(row.live...))
-			r.store.Observe(gate.Aether, NewNode(), Now)
+			r.replica.Store.Observe(gate.Aether, NewNode(), Now)
 			_, err := r.Reconcile(t.Context(), requestFor("node"))
 			g.Expect(err).NotTo(HaveOccurred())
 
@@ -99,14 +100,14 @@ func TestReconcileMarksBootHandledAfterWrite(t *testing.T) {
 	pod := AgentPod(onNode, ReadyForAnHour())
 	c := holding(NewNode(WithBootID("b")), agentsDaemonSet(), &pod)
 	r, events := leading(c, c)
-	r.store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
-	r.store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
+	r.replica.Store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
+	r.replica.Store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(events.Events).To(Receive(ContainSubstring("The Node has rebooted")))
-	s, _ := r.store.Get(NewNode())
+	s, _ := r.replica.Store.Get(NewNode())
 	g.Expect(s.Startup.NeedsTaint(Now)).To(BeFalse())
-	g.Expect(r.store.Counts()).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
+	g.Expect(r.replica.Store.Counts()).To(Equal(gate.Counts{Nodes: 1, GatedNodes: 1}))
 }
 
 func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
@@ -118,12 +119,12 @@ func TestReconcileStillNeedsTheTaintIfTheWriteTimesOut(t *testing.T) {
 		},
 	})
 	r, events := leading(c, c)
-	r.store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
-	r.store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
+	r.replica.Store.Observe(gate.Aether, NewNode(WithBootID("a")), Now)
+	r.replica.Store.Observe(gate.Aether, NewNode(WithBootID("b")), Now)
 	_, err := r.Reconcile(t.Context(), requestFor("node"))
 	g.Expect(err).To(MatchError(context.DeadlineExceeded))
 	g.Expect(events.Events).To(BeEmpty())
-	s, _ := r.store.Get(NewNode())
+	s, _ := r.replica.Store.Get(NewNode())
 	g.Expect(s.Startup.NeedsTaint(Now)).To(BeTrue())
 }
 
@@ -135,7 +136,7 @@ func TestReconcileRemovesItsTaintFromANodeThatTheDaemonSetExcludes(t *testing.T)
 	node := NewNode(gate.Aether.AddTaint(Ago(time.Hour)))
 	c := holding(node, ds)
 	r, _ := leading(c, c)
-	r.store.Observe(gate.Aether, node, Now)
+	r.replica.Store.Observe(gate.Aether, node, Now)
 
 	result, err := r.Reconcile(t.Context(), requestFor(node.Name))
 	g.Expect(err).NotTo(HaveOccurred())
@@ -161,12 +162,12 @@ func withoutAgents(count int, funcs interceptor.Funcs) (*Reconciler, []*corev1.N
 	r, _ := leading(c, c)
 	r.recorder = &record.FakeRecorder{}
 	for _, node := range nodes {
-		r.store.Observe(gate.Aether, node, Now)
+		r.replica.Store.Observe(gate.Aether, node, Now)
 	}
 	return r, nodes
 }
 
-var twentyPercent = Share{intstr.FromString("20%")}
+var twentyPercent = replica.Share{intstr.FromString("20%")}
 
 func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
 	g := NewWithT(t)
@@ -211,7 +212,7 @@ func TestReconcileRemovesItsTaintOnlyWhileTheNodeIsOpen(t *testing.T) {
 		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
 		node.Annotations = annotations
 		g.Expect(r.client.Update(t.Context(), node)).To(Succeed())
-		r.store.Observe(gate.Aether, node, Now)
+		r.replica.Store.Observe(gate.Aether, node, Now)
 
 		g.Expect(r.Reconcile(t.Context(), requestFor(node.Name))).Error().NotTo(HaveOccurred())
 		g.Expect(r.client.Get(t.Context(), client.ObjectKeyFromObject(node), node)).To(Succeed())
@@ -255,7 +256,7 @@ func TestReconcileReadsOnlyThePodsOfOneNode(t *testing.T) {
 		},
 	})
 	r, _ := leading(c, c)
-	r.store.Observe(gate.Aether, NewNode(), Now)
+	r.replica.Store.Observe(gate.Aether, NewNode(), Now)
 	g.Expect(r.initialize(t.Context())).To(Succeed())
 	read = 0
 	_, err := r.Reconcile(t.Context(), requestFor("node"))

@@ -60,7 +60,7 @@ limitations under the License.
 // Node has a different UID and starts with no state.
 //
 // The API objects do not show whether a Node has had a Ready agent in the past. The guard stores that
-// in the ConfigMap aether-system/aether-guard; see readyHistory.
+// in the ConfigMap aether-system/aether-guard; see [replica.History].
 //
 // # New Nodes and reboots
 //

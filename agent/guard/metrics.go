@@ -58,10 +58,10 @@ func (r *Reconciler) Describe(descs chan<- *prometheus.Desc) {
 // A startup taint's age is measured from its timeAdded field, or from the Node's creation if the kubelet
 // registered the Node with the taint. Otherwise it is measured from when this replica first saw the taint.
 func (r *Reconciler) Collect(metrics chan<- prometheus.Metric) {
-	if !r.store.Initialized.Load() {
+	if !r.replica.Store.Initialized.Load() {
 		return
 	}
-	nodes, longest, held := r.store.GatedStats(r.Clock.Now())
+	nodes, longest, held := r.replica.Store.GatedStats(r.Clock.Now())
 	metrics <- prometheus.MustNewConstMetric(gatedNodes, prometheus.GaugeValue, float64(nodes))
 	metrics <- prometheus.MustNewConstMetric(longestGated, prometheus.GaugeValue, longest.Seconds())
 	for _, label := range []gate.Phase{gate.PhaseLimitReached, gate.PhaseNeverReady} {

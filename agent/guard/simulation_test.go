@@ -35,6 +35,7 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard/replica"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
@@ -182,7 +183,7 @@ func (w *world) leave(name string) {
 		return
 	}
 	w.show(len(w.late))
-	w.guard.store.Forget(w.nodes[name])
+	w.guard.replica.Store.Forget(w.nodes[name])
 	delete(w.shown, name)
 	delete(w.nodes, name)
 	delete(w.pods, name)
@@ -211,7 +212,7 @@ func (w *world) open(name string) {
 func (w *world) show(versions int) {
 	for _, node := range w.late[:versions] {
 		w.shown[node.Name] = node
-		w.guard.store.Observe(gate.Aether, node, w.clock.Now())
+		w.guard.replica.Store.Observe(gate.Aether, node, w.clock.Now())
 	}
 	w.late = w.late[versions:]
 }
@@ -225,7 +226,7 @@ func (w *world) decide(name string) {
 		w.late = append(w.late, after)
 	}
 	for len(w.events.Events) > 0 {
-		if strings.Contains(<-w.events.Events, AgentNotReadyEvent+" No agent has been Ready") {
+		if strings.Contains(<-w.events.Events, replica.AgentNotReadyEvent+" No agent has been Ready") {
 			w.closed[name] = true
 			w.expectFew()
 		}
@@ -263,7 +264,7 @@ func (w *world) settle() {
 		closed += len(node.Spec.Taints)
 	}
 	w.Expect(closed).To(Equal(fifth(len(w.nodes))))
-	w.Expect(w.guard.store.Counts()).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
+	w.Expect(w.guard.replica.Store.Counts()).To(Equal(gate.Counts{Nodes: len(w.nodes), GatedNodes: closed}))
 }
 
 // fifth returns 20% of nodes, rounded up.

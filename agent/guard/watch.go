@@ -107,20 +107,22 @@ func requestFor(node string) reconcile.Request {
 // nodeSource watches Nodes. For each relevant change it updates the state store and enqueues the Node.
 func (r *Reconciler) nodeSource(c cache.Cache) source.Source {
 	observe := func(node *corev1.Node, q queue) {
-		r.store.Observe(gate.Aether, node, r.Clock.Now())
+		r.replica.Store.Observe(gate.Aether, node, r.Clock.Now())
 		q.Add(requestFor(node.Name))
 	}
 	handlers := handler.TypedFuncs[*corev1.Node, reconcile.Request]{
 		CreateFunc: func(_ context.Context, e event.TypedCreateEvent[*corev1.Node], q queue) { observe(e.Object, q) },
 		UpdateFunc: func(_ context.Context, e event.TypedUpdateEvent[*corev1.Node], q queue) { observe(e.ObjectNew, q) },
-		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) { r.store.Forget(e.Object) },
+		DeleteFunc: func(_ context.Context, e event.TypedDeleteEvent[*corev1.Node], _ queue) {
+			r.replica.Store.Forget(e.Object)
+		},
 	}
 
 	isRelevant := func(e event.TypedUpdateEvent[*corev1.Node]) bool {
 		// After the guard taints a Node, accept every update until the watch has caught up with that write. An
 		// interrupted watch can miss both the addition and the removal of the taint, and the guard would otherwise
 		// keep counting the Node as tainted.
-		known, _ := r.store.Get(e.ObjectNew)
+		known, _ := r.replica.Store.Get(e.ObjectNew)
 		return nodeChanged(e.ObjectOld, e.ObjectNew) || known.WrittenVersion != ""
 	}
 	return source.Kind(c, &corev1.Node{}, handlers, predicate.TypedFuncs[*corev1.Node]{UpdateFunc: isRelevant})

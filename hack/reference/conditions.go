@@ -30,7 +30,7 @@ import (
 )
 
 // constantPackages are the packages that declare condition types, condition reasons or Event reasons.
-var constantPackages = []string{"api/v1alpha1", "controllers/machine/remotemachines", "controllers/scheduledpool/pooltaints", "internal/aether", "controllers/nodes/leftnodes", "internal/pool", "internal/pool/sizing", "internal/process/policies", "exp/extension", "agent", "agent/guard"}
+var constantPackages = []string{"api/v1alpha1", "controllers/machine/remotemachines", "controllers/scheduledpool/pooltaints", "internal/aether", "controllers/nodes/leftnodes", "internal/pool", "internal/pool/sizing", "internal/process/policies", "exp/extension", "agent", "agent/guard/replica"}
 
 // documentedName matches the names of the constants that the page must list.
 var documentedName = regexp.MustCompile(`^[A-Z]\w*(Condition|Reason|Event)$`)

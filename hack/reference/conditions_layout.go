@@ -272,7 +272,7 @@ var conditionSections = []section{{
 		"The guard holds a Node open if the `maxClosed` limit that you have set is reached (`MaxClosed`), or if the Node is older than the installation\n" +
 		"and has never had a Ready agent (`NeverServed`). It also opens a new Node for a webhook that must admit the agent's Pod.",
 	id:    "Reasons of the guard's Events on a Node",
-	block: "guard.HeldOpenEvent",
+	block: "replica.HeldOpenEvent",
 }, {
 	text:  "### Agent Events",
 	id:    "Reasons of an agent's Events on its Node",

@@ -14,17 +14,50 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package guard
+package replica
 
 import (
 	"fmt"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
+
+// Reasons of the guard's Events on a Node.
+const (
+	// AgentNotReadyEvent: the guard added the startup taint because the Node is new, has rebooted or has no Ready agent.
+	AgentNotReadyEvent = "AgentNotReady"
+	// HeldOpenEvent: the Node has no Ready agent, but the guard leaves it without the startup taint. The message gives the reason.
+	HeldOpenEvent = "HeldOpen"
+	// AgentNotMeantEvent: the guard removed the startup taint because the agent DaemonSet no longer targets the Node.
+	AgentNotMeantEvent = "AgentNotMeant"
+)
+
+// Report describes a change of a Node's taint, or a Node that stays untainted although its agent is missing.
+type Report struct {
+	Node *corev1.Node
+	// Type, Reason and Message are those of an Event.
+	Type, Reason, Message string
+	// AddReason is empty unless the taint was added.
+	AddReason gate.Reason
+}
+
+func newReport(in gate.Input, d gate.Decision) Report {
+	report := Report{Node: in.Node, Type: corev1.EventTypeWarning, Reason: HeldOpenEvent, Message: explain(in, d), AddReason: d.AddReason}
+	switch {
+	case d.AddReason != "":
+		report.Reason = AgentNotReadyEvent
+	case d.Remove && d.Phase != gate.PhaseGivingWay:
+		report.Type = corev1.EventTypeNormal
+		report.Reason = AgentNotMeantEvent
+	}
+	return report
+}
 
 // explain returns the message for the Event and the log entry about a decision, or "" if there is nothing to report.
 func explain(in gate.Input, d gate.Decision) string {

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package guard
+package replica
 
 import (
 	"testing"
@@ -22,6 +22,7 @@ import (
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
@@ -59,7 +60,7 @@ func TestExplain(t *testing.T) {
 		{gate.Decision{AddReason: gate.ReasonNewNode, State: started},
 			"The Node is new and is tainted until its Aether agent is Ready. It was first seen at 2026-12-24T12:00:00Z"},
 	} {
-		in := gate.Input{Policy: twentyPercent.policy(), Counts: gate.Counts{Nodes: 10, GatedNodes: 2}}
+		in := gate.Input{Policy: gate.AetherPolicy(intstr.FromString("20%")), Counts: gate.Counts{Nodes: 10, GatedNodes: 2}}
 		NewWithT(t).Expect(explain(in, row.decision)).To(Equal(row.want))
 	}
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package guard
+package replica
 
 import (
 	"testing"
@@ -22,25 +22,28 @@ import (
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	. "github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/gatetest"
 )
 
-func TestSyncHistoryMergesReplicasAndDropsDeletedNodes(t *testing.T) {
+func TestHistorySyncMergesReplicasAndDropsDeletedNodes(t *testing.T) {
 	g := NewWithT(t)
 	stored := &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: historyConfigMap.Namespace, Name: historyConfigMap.Name},
 		Data:       map[string]string{historyDataKey: "deleted\nnode-1"},
 	}
-	c := holding(stored, NewNode(), NewNode(WithUID("node-2"), func(n *corev1.Node) { n.Name = "other" }))
-	r, _ := leading(c, c)
-	r.history.add("node-2")
-	g.Expect(r.syncHistory(t.Context())).To(Succeed())
+	c := fake.NewClientBuilder().WithObjects(stored).Build()
+	nodes := []corev1.Node{*NewNode(), *NewNode(WithUID("node-2"))}
+
+	var history History
+	history.add("node-2")
+	g.Expect(history.Sync(t.Context(), c, c, nodes)).To(Succeed())
 	g.Expect(c.Get(t.Context(), historyConfigMap, stored)).To(Succeed())
 	g.Expect(stored.Data).To(Equal(map[string]string{historyDataKey: "node-1\nnode-2"}))
 
 	before := stored.ResourceVersion
-	g.Expect(r.syncHistory(t.Context())).To(Succeed())
+	g.Expect(history.Sync(t.Context(), c, c, nodes)).To(Succeed())
 	g.Expect(c.Get(t.Context(), historyConfigMap, stored)).To(Succeed())
 	g.Expect(stored.ResourceVersion).To(Equal(before), "an unchanged history is not written again")
 }

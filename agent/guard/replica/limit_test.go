@@ -14,12 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package guard
+package replica
 
 import (
 	"testing"
 
 	. "github.com/onsi/gomega"
+
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 func TestShareIsANumberOrAPercentageRoundedUp(t *testing.T) {
@@ -37,7 +39,7 @@ func TestShareIsANumberOrAPercentageRoundedUp(t *testing.T) {
 			g.Expect(s.UnmarshalText([]byte(text))).To(Succeed())
 			var got []int
 			for _, nodes := range []int{0, 1, 5, 6, 1000} {
-				got = append(got, s.policy().Limit(nodes))
+				got = append(got, gate.AetherPolicy(s.IntOrString).Limit(nodes))
 			}
 			g.Expect(got).To(Equal(want))
 			g.Expect(s.MarshalText()).To(BeEquivalentTo(text))

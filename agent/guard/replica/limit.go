@@ -14,14 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package guard
+package replica
 
 import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
-
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
 
 // Share is an absolute number of Nodes or a percentage. A percentage is rounded up, so 20% of
@@ -45,6 +43,3 @@ func (s *Share) UnmarshalText(text []byte) error {
 	*s = parsed
 	return nil
 }
-
-// policy returns the settings of a guard that has this limit.
-func (s Share) policy() gate.Policy { return gate.AetherPolicy(s.IntOrString) }
