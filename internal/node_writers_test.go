@@ -36,6 +36,7 @@ var nodeWriters = []string{
 	"controllers/nodes/leftnodes/delete.go: deleteNode",
 	"controllers/nodes/newnodes/write.go: write",
 	"controllers/nodes/nodegate/node_controller.go: reconcileNode",
+	"controllers/nodes/standby/host.go: Write",
 	"controllers/nodes/sweep/sweep.go: UpdateAll",
 	"controllers/nodes/write.go: write",
 }

@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/guard/replica"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
 )
@@ -75,21 +76,11 @@ func trimNode(in any) (any, error) {
 	return kept, nil
 }
 
-// trimPod is a cache transform that keeps a Pod's identity, owners, Node name and Ready condition.
+// trimPod is a cache transform for Pods.
 func trimPod(in any) (any, error) {
 	pod, ok := in.(*corev1.Pod)
 	if !ok {
 		return in, nil
 	}
-
-	kept := &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}}
-	kept.Labels = nil
-	kept.Annotations = nil
-	kept.ManagedFields = nil
-
-	ready := gate.Readiness(pod)
-	if ready.Type != "" {
-		kept.Status.Conditions = []corev1.PodCondition{{Type: ready.Type, Status: ready.Status, LastTransitionTime: ready.LastTransitionTime}}
-	}
-	return kept, nil
+	return replica.TrimPod(pod), nil
 }

@@ -52,6 +52,8 @@ limitations under the License.
 // not tainted a new or rebooted Node within a second, the standby does, because the leader may have been
 // running on that Node. If both try, the second finds the taint already present.
 //
+// In a Cluster with an AetherInstallation, the manager is a further replica, which needs no Node. See controllers/nodes/standby.
+//
 // A replica that observes an agent failing measures the grace period with its own clock, like the node
 // lifecycle controller, because kubelet clocks may be skewed. A replica that starts later derives the
 // last time at which an agent could have been Ready from the API objects: when a Pod became unready, when

@@ -143,6 +143,9 @@ const (
 	RemovingReason = "Removing"
 	// RunningReason: all of Aether's Pods are up to date and Ready.
 	RunningReason = "Running"
+	// ManagerGuardsReason: no Node accepts a new Pod of the guard, because of taints or because the Nodes are gone. The manager
+	// guards the Nodes instead. This needs no action: the AetherInstallation is Ready, and the rollout continues.
+	ManagerGuardsReason = "ManagerGuards"
 	// StartingReason: some of Aether's Pods are not Ready yet, or are no longer Ready.
 	StartingReason = "Starting"
 	// PodRejectedReason: the agents are Ready, but Aether failed to attach the canary Pod that tests them.

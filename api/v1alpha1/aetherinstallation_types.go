@@ -63,10 +63,10 @@ type AetherInstallationStatus struct {
 	Agents AgentCount `json:"agents,omitzero"`
 
 	// readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
-	// became Ready, and an agent set up the network of a test Pod. After 10 minutes, the rollout counts as
-	// successful even if one Node, or up to 10% of the Nodes, has no Ready agent. The AetherAddon's rollout
-	// moves on when this field equals metadata.generation, so a Node that fails later does not block other
-	// Clusters.
+	// became Ready, and an agent set up the network of a test Pod. A guard that no Node accepts is not waited
+	// for. After 10 minutes, the rollout counts as successful even if one Node, or up to 10% of the Nodes,
+	// has no Ready agent. The AetherAddon's rollout moves on when this field equals metadata.generation, so
+	// a Node that fails later does not block other Clusters.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReadyGeneration int64 `json:"readyGeneration,omitempty"`

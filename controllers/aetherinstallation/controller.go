@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package aetherinstallation installs Aether in the workload cluster of an AetherInstallation, corrects
-// drift, and uninstalls Aether when the AetherInstallation is deleted.
+// drift, and uninstalls Aether when the AetherInstallation is deleted. It also starts the manager's replica of the guard.
 //
 // The applied objects are tracked as an ApplySet in the workload cluster itself, so nothing is lost when
 // the manager restarts or `clusterctl move` drops the status. A reconcile compares the desired objects
@@ -202,6 +202,8 @@ func (r *Reconciler) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Resu
 		currentRelease: installation.Spec.Release == r.Renderer.Release(),
 	}
 
+	s.state.refreshStandby()
+
 	// Paused also returns true if it has just written the Paused condition, which triggers another reconcile.
 	mustStop, err := status.Paused(ctx, r.Client, s.cluster, installation)
 	if err != nil || mustStop {
@@ -273,6 +275,9 @@ func (r *Reconciler) reconcileNormal(ctx context.Context, s *scope) (statusActio
 		return updateStatus, err
 	}
 	if err := r.ensureWatches(ctx, s.key, s.state); err != nil {
+		return updateStatus, err
+	}
+	if err := r.ensureStandby(s.key, s.state.cache); err != nil {
 		return updateStatus, err
 	}
 	// The manager has only the manifests of its own release, and the AetherAddon decides when a Cluster gets them.

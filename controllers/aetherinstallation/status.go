@@ -139,6 +139,9 @@ func (s *scope) summarizeStatus() {
 		case c == nil:
 			s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionUnknown, v1alpha1.StartingReason, "Waiting for the "+t+" condition to be reported")
 			return
+		case c.Reason == v1alpha1.ManagerGuardsReason: // GuardReady is the last condition.
+			s.setCondition(v1alpha1.ReadyCondition, metav1.ConditionTrue, v1alpha1.RunningReason, c.Message)
+			return
 		case c.Status != metav1.ConditionTrue:
 			s.setCondition(v1alpha1.ReadyCondition, readyStatus(i, c), c.Reason, c.Message)
 			return

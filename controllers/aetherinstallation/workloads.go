@@ -166,13 +166,22 @@ func (r *Reconciler) agentsProblem(ctx context.Context, s *scope, inv *inventory
 	return "", ""
 }
 
-// reportGuard sets GuardReady and reports whether it is True.
+const managerGuardsMessage = "The manager guards the Nodes, because no Node accepts a new Pod of the guard"
+
+// reportGuard sets GuardReady, and reports whether the guard is rolled out as far as the Nodes allow.
 func (r *Reconciler) reportGuard(ctx context.Context, s *scope, guard *appsv1.Deployment) bool {
 	if guard == nil {
 		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.NotInstalledReason, "Deployment "+agent.GuardName+" does not exist")
 		return false
 	}
-	if problem := deploymentProblem(guard); problem != "" {
+
+	problem := deploymentProblem(guard)
+	if problem != "" && s.managerReplacesGuard() {
+		delete(s.state.diagnoses, agent.GuardName)
+		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.ManagerGuardsReason, managerGuardsMessage)
+		return true
+	}
+	if problem != "" {
 		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.StartingReason, problem+"; "+r.diagnose(ctx, s, guard))
 		return false
 	}

@@ -212,12 +212,12 @@ var conditionSections = []section{{
 		"The reason can also be `InvalidPatches`, `ClusterUnreachable`, `ClusterNotFound` or `ClusterDeleting`.",
 	id:    "Reasons of an AetherInstallation's conditions",
 	block: "AetherAppliedReason",
-	omit:  []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+	omit:  []string{"RunningReason", "ManagerGuardsReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
 }, {
 	text: "### AgentsReady and GuardReady\n\n" +
 		"On a Node with a `NoSchedule` taint that `spec.agent.tolerations` does not list, an existing agent keeps running but is not updated or replaced.",
 	id:  "Reasons of an AetherInstallation's conditions",
-	add: []string{"RunningReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
+	add: []string{"RunningReason", "ManagerGuardsReason", "StartingReason", "PodRejectedReason", "NodesLostAgentReason", "NotInstalledReason"},
 }, {
 	text: "### PodsBypassed",
 	id:   "Reasons of an AetherInstallation's conditions",
@@ -270,7 +270,8 @@ var conditionSections = []section{{
 }, {
 	text: "### Guard Events\n\n" +
 		"The guard holds a Node open if the `maxClosed` limit that you have set is reached (`MaxClosed`), or if the Node is older than the installation\n" +
-		"and has never had a Ready agent (`NeverServed`). It also opens a new Node for a webhook that must admit the agent's Pod.",
+		"and has never had a Ready agent (`NeverServed`). It also opens a new Node for a webhook that must admit the agent's Pod.\n" +
+		"When the manager [stands in for the guard](../api/aetheraddon.md#who-guards-the-nodes), it emits the same Events, from the source `5spot-guard`.",
 	id:    "Reasons of the guard's Events on a Node",
 	block: "replica.HeldOpenEvent",
 }, {

@@ -61,7 +61,7 @@ var Reasons = []struct {
 		"UpToDate", "Valid",
 	}},
 	{Rule{Health: OK}, []string{"Booked", "Ended", "NodesReady", "Upcoming"}},
-	{Rule{Health: OK}, []string{"ExceptionsUnused", "NotGated"}},
+	{Rule{Health: OK}, []string{"ExceptionsUnused", "ManagerGuards", "NotGated"}},
 	{Rule{Health: OK, Suspended: true}, []string{"ControlPlanePool", "Disabled", "DryRun", "KillSwitch", "StoppedWhileDisabled"}},
 
 	{Rule{Health: Progressing, Delay: outcome.ProgressDeadline}, []string{

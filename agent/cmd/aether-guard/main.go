@@ -51,7 +51,7 @@ func (o *options) flags() *flag.FlagSet {
 	fs := flag.NewFlagSet(agent.GuardName, flag.ExitOnError)
 	fs.TextVar(&o.logLevel, "log-level", slog.LevelInfo, "Minimum log `level`: debug, info, warn or error.")
 	fs.StringVar(&o.metricsAddress, "metrics-bind-address", ":8080", "`Address` on which to serve /metrics. Set to 0 to disable metrics.")
-	fs.TextVar(&o.maxClosed, "max-closed", replica.DefaultMaxClosed, "Maximum `number` of Nodes to taint when agents fail, or a percentage of the Nodes that should run an agent.")
+	fs.TextVar(&o.maxClosed, replica.MaxClosedFlag, replica.DefaultMaxClosed, "Maximum `number` of Nodes to taint when agents fail, or a percentage of the Nodes that should run an agent.")
 	fs.BoolVar(&o.version, "version", false, "Print the version and exit.")
 	return fs
 }

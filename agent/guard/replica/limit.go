@@ -22,6 +22,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
 
+// MaxClosedFlag is the name of the guard's flag for the limit.
+const MaxClosedFlag = "max-closed"
+
 // Share is an absolute number of Nodes or a percentage. A percentage is rounded up, so 20% of
 // 3 Nodes is 1.
 type Share struct{ intstr.IntOrString }

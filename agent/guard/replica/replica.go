@@ -39,6 +39,20 @@ type Objects struct {
 	Agents []gate.Agent
 }
 
+// TrimPod returns the part of a Pod that a cache must keep: its identity, owners, Node name and Ready condition.
+func TrimPod(pod *corev1.Pod) *corev1.Pod {
+	kept := &corev1.Pod{ObjectMeta: pod.ObjectMeta, Spec: corev1.PodSpec{NodeName: pod.Spec.NodeName}}
+	kept.Labels = nil
+	kept.Annotations = nil
+	kept.ManagedFields = nil
+
+	ready := gate.Readiness(pod)
+	if ready.Type != "" {
+		kept.Status.Conditions = []corev1.PodCondition{{Type: ready.Type, Status: ready.Status, LastTransitionTime: ready.LastTransitionTime}}
+	}
+	return kept
+}
+
 // Host connects a Replica to its workload cluster, and to the other replicas.
 type Host interface {
 	// ReadCached and ReadLive return NotFound for a deleted Node. Both must read the Node before its Pods. An agent becomes
@@ -178,6 +192,13 @@ func (r *Replica) updateTaint(ctx context.Context, host Host, in *gate.Input, ca
 
 		r.fill(in, host, objects)
 		d = gate.Decide(*in)
+		hasWrite := d.Remove || d.AddReason != ""
+		remaining := host.WriteDelay(*in, d)
+		if hasWrite && remaining > 0 { // The live objects can ask for another write.
+			d.RequeueAfter = remaining
+			return nil
+		}
+
 		switch {
 		case d.Remove:
 			updated, err = host.Write(ctx, in.Node, gate.Aether.RemoveOwnTaint)

@@ -30,10 +30,10 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/systempods"
 )
 
-func TestReconcileAddsOnlyAethersTaintAndLeavesItToTheAgent(t *testing.T) {
+func TestReconcileLeavesAethersTaintToTheAgent(t *testing.T) {
 	f := newFixture(t)
 	f.installAether()
-	f.register("a", func(node *corev1.Node) { node.Labels = map[string]string{"karpenter.sh/nodepool": "default"} })
+	f.register("a", f.guarded, func(node *corev1.Node) { node.Labels = map[string]string{"karpenter.sh/nodepool": "default"} })
 	f.Expect(f.stateAfter(0)).To(Equal("gated"))
 	f.Expect(f.node("a")).NotTo(Satisfy(taints.IsHeld), "neither the agent nor Karpenter knows the pending taint")
 
@@ -45,10 +45,20 @@ func TestReconcileAddsOnlyAethersTaintAndLeavesItToTheAgent(t *testing.T) {
 	}
 }
 
+func TestReconcileOpensARebootedNodeThatIsOlderThanAetherForTheCNI(t *testing.T) {
+	f := newFixture(t)
+	f.register("a")
+	f.advance(24 * time.Hour)
+	f.installAether()
+	f.editNode("a", f.guarded)
+	f.addReplica("operator", "", systempods.CiliumOperator)
+	f.Expect(f.stateAfter(0)).To(Equal("open for Pod net/operator"))
+}
+
 func TestReconcileRemovesAethersTaintForTheCNIUnlessTheNodeHasRegisteredWithIt(t *testing.T) {
 	f := newFixture(t)
 	f.installAether()
-	f.register("a")
+	f.register("a", f.guarded)
 	f.register("b", withTaint(gate.TaintKey))
 	f.Expect(f.stateAfter(0)).To(Equal("gated"))
 

@@ -82,7 +82,7 @@ func TestReconcileHoldsOnlyANewNodeThatWillGetATaint(t *testing.T) {
 			f.addMachine("a", func(m *clusterv1.Machine) { m.Annotations = nil })
 			f.register("a", withAutomaticHold)
 		}, "free"},
-		"its Cluster has Aether":      {func(f *fixture) { f.installAether(); f.register("a") }, "gated"},
+		"its Cluster has Aether":      {func(f *fixture) { f.installAether(); f.register("a", f.guarded) }, "gated"},
 		"it also has declared taints": {func(f *fixture) { f.installAether(); f.addMachine("a"); f.register("a") }, "held"},
 		"the guard has tainted it":    {func(f *fixture) { f.installAether(); f.register("a", withTaint(gate.TaintKey)) }, "gated"},
 		"it is older than Aether":     {func(f *fixture) { f.register("a"); f.advance(time.Second); f.installAether() }, "free"},

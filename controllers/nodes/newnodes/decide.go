@@ -43,8 +43,9 @@ type situation struct {
 	now  time.Time
 	// awaitsDeclared is true if the Node has yet to get its declared taints. The controller that adds them ends the hold.
 	awaitsDeclared bool
-	// needsAether is true if the Node has joined since Aether was installed, and its agent is not Ready.
-	needsAether bool
+	// aetherGivesWay is true if the Node waits for Aether's agent, and an opening keeps Aether's taint off it. A taint from
+	// the registration stays.
+	aetherGivesWay bool
 	// awaitsGates is true if a NodeGate has yet to taint a held Node, as after a restart of the manager.
 	awaitsGates bool
 	// mayHold is true if the taints were declared before the Node joined, and nothing is paused.
@@ -78,7 +79,7 @@ func decide(s situation) step {
 		return stay
 	case s.wantsHold():
 		return hold
-	case gate.IsOpen(s.node) || s.wantsAetherTaint():
+	case gate.IsOpen(s.node):
 		return release
 	default:
 		return stay
@@ -105,19 +106,6 @@ func (s situation) isOverdue() bool { return s.hasPassed(s.initialized, maxReady
 
 func (s situation) hasPassed(since time.Time, d time.Duration) bool {
 	return !since.IsZero() && s.now.Sub(since) >= d
-}
-
-// wantsAetherTaint reports whether a starting Node should get Aether's taint, unless it has to be open. The write that ends
-// a hold adds that taint, because the declared taints decide whether the agent can run on the Node.
-func (s situation) wantsAetherTaint() bool {
-	isProtected := gate.Tainted(s.node) || taints.IsHeld(s.node)
-	return s.needsAether && s.awaitsFirstPods() && !isProtected
-}
-
-// aetherGivesWay reports whether an opening keeps Aether's taint off the Node. A taint from the registration stays.
-func (s situation) aetherGivesWay() bool {
-	mayBeRemoved := gate.Aether.TaintedByGate(s.node) || (gate.IsOpen(s.node) && !gate.Tainted(s.node))
-	return s.wantsAetherTaint() || (s.needsAether && mayBeRemoved)
 }
 
 // wantsHold reports whether a Node without the pending taint should get it, unless it has to be open.

@@ -19,8 +19,7 @@ limitations under the License.
 // Kubernetes keeps Pods off a Node until it is Ready. The manager's taints would come a moment after that, and the
 // scheduler is faster. A Node that will get declared taints therefore has the pending taint until the write that adds them.
 // The Node of a ScheduledMachine usually registers with this automatic hold, and this controller adds it to the others.
-// Any other Node that needs Aether gets Aether's taint at once, which its agent removes without the manager. A NodeGate adds
-// its own taint.
+// Package standby adds Aether's taint to a Node without a hold, and a NodeGate adds its own taint.
 //
 // None of these taints may block a start. If a Node needs a Pod that they keep out, the controller opens the Node: it removes
 // the hold and Aether's taint, and sets an annotation for which the gates remove theirs. It closes the Node again once that

@@ -215,6 +215,9 @@ func withAutomaticHold(node *corev1.Node) {
 	node.Spec.Taints = append(node.Spec.Taints, taints.AutomaticHold())
 }
 
+// guarded gives a Node the taint that the guard or the standby adds.
+func (f *fixture) guarded(node *corev1.Node) { gate.Aether.AddTaint(f.clock.Now())(node) }
+
 // register adds a Node that is not Ready.
 func (f *fixture) register(name string, changes ...func(*corev1.Node)) {
 	node := &corev1.Node{ObjectMeta: f.meta("", name)}

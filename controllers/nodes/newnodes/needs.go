@@ -49,12 +49,12 @@ func obstaclesOf(s situation) obstacles {
 	if s.wantsHold() {
 		o.own = append(o.own, taints.AutomaticHold())
 	}
-	if s.aetherGivesWay() {
+	if s.aetherGivesWay {
 		o.own = append(o.own, gate.Aether.Taint())
 	}
 
 	for _, t := range s.node.Spec.Taints {
-		isOfAether := gate.Aether.Matches(t) && s.aetherGivesWay()
+		isOfAether := gate.Aether.Matches(t) && s.aetherGivesWay
 		if isOfAether || taints.IsAutomaticHold(t) || gate.IsTaintOfNodeGate(s.node, t) {
 			o.own = append(o.own, t)
 		} else {
@@ -188,16 +188,28 @@ func (r *reads) findWebhook(ctx context.Context, node *corev1.Node, agents []cli
 	return "", nil
 }
 
-// needsAether reports whether a Node has joined since Aether was installed, and must wait for its agent.
-func (r *reads) needsAether(ctx context.Context, node *corev1.Node) (bool, error) {
+// aetherGivesWay reports whether a Node waits for Aether's agent, and either is open or has a taint that an opening removes.
+func (r *reads) aetherGivesWay(ctx context.Context, node *corev1.Node) (bool, error) {
+	hasGuardsTaint := gate.Aether.TaintedByGate(node)
+	isKeptOpen := gate.IsOpen(node) && !gate.Tainted(node)
+	if !hasGuardsTaint && !isKeptOpen {
+		return false, nil
+	}
+
 	daemonSets, err := r.daemonSets(ctx)
 	i := slices.IndexFunc(daemonSets, func(ds appsv1.DaemonSet) bool { return client.ObjectKeyFromObject(&ds) == gate.AetherDaemonSet })
-	if i < 0 || node.CreationTimestamp.Before(&daemonSets[i].CreationTimestamp) {
+	if i < 0 {
 		return false, err
 	}
 
-	pods, err := r.podsOf(ctx, &daemonSets[i])
-	return gate.NeedsAetherTaint(&daemonSets[i], pods[node.Name], node), err
+	// The end of an opening must not taint a Node that was in use before the installation. The guard decides about it.
+	ds := &daemonSets[i]
+	if isKeptOpen && node.CreationTimestamp.Before(&ds.CreationTimestamp) {
+		return false, nil
+	}
+
+	pods, err := r.podsOf(ctx, ds)
+	return gate.NeedsAetherTaint(ds, pods[node.Name], node), err
 }
 
 func describe(kind string, o client.Object) string {

@@ -121,7 +121,7 @@ func TestReconcileOpensANodeOnlyWhileAWebhookThatIsDownRejectsTheAgent(t *testin
 			f := newFixture(t)
 			f.installAether()
 			f.admissionErr = row.admissionErr
-			f.register("a")
+			f.register("a", f.guarded)
 			f.Expect(f.stateAfter(0)).To(Equal(row.want))
 
 			f.admissionErr = nil
@@ -134,7 +134,7 @@ func TestReconcileOpensAReadyNodeThatTheGuardHasTaintedWhileAWebhookIsDown(t *te
 	f := newFixture(t)
 	f.installAether()
 	f.admissionErr = apierrors.NewInternalError(errors.New("failed calling webhook"))
-	f.register("a", gate.Aether.AddTaint(f.clock.Now()))
+	f.register("a", f.guarded)
 	f.setReady("a")
 	f.Expect(f.stateAfter(0)).To(HavePrefix("open for the webhook"))
 
@@ -230,7 +230,7 @@ func TestReconcileOpensANodeForAWebhookThatTimesOutOnlyIfTheAgentIsOverdue(t *te
 	f := newFixture(t)
 	f.installAether()
 	f.admissionErr = context.DeadlineExceeded // Gatekeeper admits the Pod after 3 seconds, which the dry run does not await.
-	f.register("a")
+	f.register("a", f.guarded)
 	f.Expect(f.stateAfter(0)).To(Equal("gated"))
 	f.Expect(f.stateAfter(2*newNodeAge)).To(Equal("gated"), "the Pod of an agent may be created only once the Node is Ready")
 
@@ -256,7 +256,7 @@ func TestReconcileClosesAnOpenNodeDuringAPause(t *testing.T) {
 	f := newFixture(t)
 	f.installAether()
 	f.admissionErr = apierrors.NewInternalError(errors.New("failed calling webhook"))
-	f.register("a")
+	f.register("a", f.guarded)
 	f.Expect(f.stateAfter(0)).To(HavePrefix("open"))
 
 	f.pause()

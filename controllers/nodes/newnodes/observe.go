@@ -117,7 +117,7 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 func (r *Reconciler) addNeeds(ctx context.Context, s scope, state *clusterState, found situation) (_ situation, err error) {
 	node, shared := found.node, state.reads
 	if s.hasAether && !taints.IsHeldOnRequest(node) {
-		found.needsAether, err = shared.needsAether(ctx, node)
+		found.aetherGivesWay, err = shared.aetherGivesWay(ctx, node)
 		if err != nil {
 			return found, err
 		}
@@ -134,7 +134,7 @@ func (r *Reconciler) addNeeds(ctx context.Context, s scope, state *clusterState,
 	}
 
 	agents := r.Gates.MissingAgents(s.key(), node.Name)
-	if found.aetherGivesWay() {
+	if found.aetherGivesWay {
 		agents = append(agents, gate.AetherDaemonSet)
 	}
 	found.needed, err = shared.findWebhook(ctx, node, agents, found.hasPassed(found.agentsDue, maxAdmission))

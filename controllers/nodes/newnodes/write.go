@@ -36,7 +36,7 @@ import (
 func write(ctx context.Context, live client.Client, hasAether bool, s situation, next step) (isWritten bool, err error) {
 	var aether *gate.AetherAgent
 	endsHold := next == release && taints.IsHeldAutomatically(s.node)
-	mayNeedAether := s.needsAether || (endsHold && hasAether)
+	mayNeedAether := s.aetherGivesWay || (endsHold && hasAether)
 	if next == release && mayNeedAether { // The shared reads can miss that the agent has just removed its taint.
 		aether, err = workload.ReadAetherAgent(ctx, live, s.node)
 		if err != nil {
@@ -53,11 +53,11 @@ func write(ctx context.Context, live client.Client, hasAether bool, s situation,
 			node.Spec.Taints = append(node.Spec.Taints, taints.AutomaticHold())
 		case next == open:
 			metav1.SetMetaDataAnnotation(&node.ObjectMeta, v1alpha1.OpenForAnnotation, s.needed)
-			if s.aetherGivesWay() && !gate.Aether.TaintedByNodeGate(node) {
+			if s.aetherGivesWay && !gate.Aether.TaintedByNodeGate(node) {
 				gate.Aether.RemoveOwnTaint(node)
 			}
 		case aether != nil && gate.NeedsAetherTaint(&aether.DaemonSet, aether.Pods.Items, node):
-			gate.Aether.AddTaint(s.now)(node) // The guard does not run yet on the first Node of a Cluster.
+			gate.Aether.AddTaint(s.now)(node) // A separate write would let Pods in.
 		}
 	})
 	if err != nil || written == s.node {
@@ -73,7 +73,7 @@ func write(ctx context.Context, live client.Client, hasAether bool, s situation,
 	case endsHold && s.isOverdue():
 		log.Info("Released a Ready Node that has not got its taints", "waited", maxReadyHold.String())
 	default:
-		log.V(1).Info("Ended the hold or the opening of a new Node, or added Aether's taint")
+		log.V(1).Info("Ended the hold or the opening of a new Node")
 	}
 	return true, nil
 }

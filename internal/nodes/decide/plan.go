@@ -65,8 +65,7 @@ func RecordedTaints(node *corev1.Node) []v1alpha1.NodeTaint {
 }
 
 // withAetherTaint returns the plan's taints, and adds Aether's startup taint if the plan ends the hold before the agent is
-// Ready. Aether's guard controller cannot add it on a cluster's first Node, because the guard does not run until the hold
-// has ended.
+// Ready. A separate write, as the guard would make it, would let Pods in.
 func withAetherTaint(s Snapshot, plan taints.Plan) []corev1.Taint {
 	if s.Aether == nil {
 		return plan.Taints

@@ -84,7 +84,7 @@ func setConditions(name string, conditions ...corev1.NodeCondition) {
 }
 
 // TestCachesOfAQuietClusterSendFewRequestsInADay counts the requests that these watches need.
-var _ = It("A quiet Cluster with a gate and Aether gets one short watch, 16 long ones, and no other request", func() {
+var _ = It("A quiet Cluster with a gate and Aether gets one short watch, 17 long ones, and no other request", func() {
 	// A Cluster with a starting Node is not quiet: the manager reads what that Node may need.
 	setConditions("a", corev1.NodeCondition{Type: corev1.NodeReady, Status: corev1.ConditionTrue})
 	DeferCleanup(func() { setConditions("a") })
@@ -112,5 +112,5 @@ var _ = It("A quiet Cluster with a gate and Aether gets one short watch, 16 long
 	quiet.takeRequests()
 	awaitRenewal()
 	Expect(requests.others.Load()).To(BeZero(), "%v", quiet.takeRequests())
-	Expect(requests.otherWatches()).To(And(HaveLen(16), HaveEach(BeNumerically(">=", 300))))
+	Expect(requests.otherWatches()).To(And(HaveLen(17), HaveEach(BeNumerically(">=", 300))))
 })

@@ -78,7 +78,7 @@ func installAether() agents {
 	expectations.Create(ctx, env.Client, addon)
 
 	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: cluster}}
-	Eventually(expectations.Condition(ctx, env.Client, installation, v1alpha1.GuardReadyCondition)).Should(Equal("False/" + v1alpha1.StartingReason))
+	Eventually(expectations.Condition(ctx, env.Client, installation, v1alpha1.GuardReadyCondition)).Should(Equal("False/" + v1alpha1.ManagerGuardsReason))
 
 	Eventually(expectations.Get(ctx, workload.Client, ds)).ShouldNot(BeNil())
 	return agents{daemonSet: ds, key: gate.Aether}
