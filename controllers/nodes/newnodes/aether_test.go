@@ -23,6 +23,7 @@ import (
 	. "github.com/onsi/gomega"
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/gate"
@@ -82,6 +83,7 @@ func TestReconcileEndsAHoldWithoutDeclaredTaintsAfterARestart(t *testing.T) {
 				f.Expect(f.management.Delete(f.ctx, installation)).To(Succeed())
 			}
 
+			f.addMachine("a", func(m *clusterv1.Machine) { m.Annotations = nil })
 			f.register("a", withAutomaticHold)
 			f.Expect(f.stateAfter(time.Hour)).To(Equal(want))
 		})

@@ -159,6 +159,20 @@ func TestReconcileReleasesANodeOnceItsMachineIsDeleted(t *testing.T) {
 	f.Expect(f.node("a").Spec.Taints).To(ConsistOf(HaveField("Key", corev1.TaintNodeNotReady)))
 }
 
+// Two Cluster objects can add workers to one cluster.
+func TestReconcileLeavesTheHoldOfAnotherClustersNodeUntilAMinuteAfterItIsReady(t *testing.T) {
+	f := newFixture(t)
+	f.addMachine("own", func(m *clusterv1.Machine) { m.Status.NodeRef.Name = "own" })
+	f.register("a", withAutomaticHold)
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(f.stateAfter(time.Hour)).To(Equal("held"))
+
+	f.setReady("a")
+	f.Expect(f.stateAfter(0)).To(Equal("held"))
+	f.Expect(f.stateAfter(maxReadyHold - time.Second)).To(Equal("held"))
+	f.Expect(f.stateAfter(time.Second)).To(Equal("free"))
+}
+
 func TestReconcileReleasesANodeWhosePoolHasLostItsTaintsDuringAnOutage(t *testing.T) {
 	f := newFixture(t)
 	f.addMachine("a", func(machine *clusterv1.Machine) {

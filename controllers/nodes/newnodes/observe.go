@@ -96,12 +96,16 @@ func (r *Reconciler) observe(ctx context.Context, s scope, state *clusterState, 
 	}
 
 	machine := machineOf(s.machines, node)
-	if machine == nil { // A Node that has registered with the hold can have any name.
-		found.awaitsDeclared = object.AnyItem(s.machines, awaitsHeldNode)
-		found.mayHold = found.awaitsDeclared && !found.held.IsZero() && !s.isPaused()
+	if machine == nil {
+		// A Node that has registered with the hold can have any name. It can also belong to another Cluster object that adds
+		// workers to the same cluster, so only the end of its own Machine ends its hold early.
+		mayBeOwn := object.AnyItem(s.machines, awaitsHeldNode)
+		found.awaitsDeclared = mayBeOwn || !state.nodes[node.UID].hadMachine
+		found.mayHold = mayBeOwn && !found.held.IsZero() && !s.isPaused()
 		return found, nil
 	}
 
+	state.markLinked(node)
 	record, err := r.initialTaintsOf(ctx, machine)
 	if record == nil {
 		return found, err

@@ -51,6 +51,8 @@ type clusterState struct {
 type nodeState struct {
 	milestones
 	attempts attempts
+	// hadMachine is true once the Node has belonged to one of the Cluster's Machines.
+	hadMachine bool
 	// outdatedVersion is a resourceVersion that a write has replaced or found outdated. The watch will deliver a newer one.
 	outdatedVersion string
 }
@@ -100,6 +102,12 @@ func (c *clusterState) attemptsOf(node *corev1.Node) attempts {
 		c.nodes[node.UID] = state
 	}
 	return state.attempts
+}
+
+func (c *clusterState) markLinked(node *corev1.Node) {
+	state := c.nodes[node.UID]
+	state.hadMachine = true
+	c.nodes[node.UID] = state
 }
 
 func (c *clusterState) markOutdated(node *corev1.Node) {
