@@ -90,7 +90,8 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 	}
 
 	if volumes != nil {
-		pod["volumes"], installer["env"] = volumes, env
+		pod["volumes"] = volumes
+		installer["env"] = env
 	}
 	if port := spec.Agent.HealthPort; port != 0 {
 		// Pass the health port as an environment variable. The uninstall overlay replaces the container's
@@ -99,9 +100,8 @@ func (r *Renderer) agentSpecPatch(spec v1alpha1.AetherSpec) jsonObject {
 		probe := jsonObject{"httpGet": jsonObject{"port": port}}
 		container["readinessProbe"], container["livenessProbe"] = probe, probe
 	}
-	if env != nil {
-		container["env"] = env
-	}
+
+	container["env"] = append(env, jsonObject{"name": names.ManagedVariable, "value": "true"})
 	return jsonObject{"template": jsonObject{"spec": pod}}
 }
 

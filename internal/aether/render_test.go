@@ -136,6 +136,7 @@ func TestInstallUsesDefaultsForAnEmptySpec(t *testing.T) {
 	ds := find[appsv1.DaemonSet](g, objects, "DaemonSet").Spec.Template.Spec
 	g.Expect(ds.Containers[0].Image).To(Equal("ghcr.io/5spot/aether-agent:" + manifests.Version))
 	g.Expect(ds.Containers[0].Args).To(BeEmpty())
+	g.Expect(ds.Containers[0].Env).To(ContainElement(corev1.EnvVar{Name: "AETHER_MANAGED", Value: "true"}))
 	g.Expect(ds.Tolerations).To(ContainElement(corev1.Toleration{Operator: corev1.TolerationOpExists}))
 	g.Expect(ds.Volumes[0].HostPath.Path).To(Equal("/etc/cni/net.d"))
 }

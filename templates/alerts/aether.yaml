@@ -77,8 +77,12 @@ groups:
         If the Machine's spec.taints lists the taint, set its propagation to OnInitialization.
       runbook_url: *runbook
 
+  # With an AetherAddon, the manager stands in for the guard, and FiveSpotInstallationStuck reports a guard that fails.
   - alert: AetherGuardMissing
-    expr: count by (cluster) (aether_agent_chained) unless count by (cluster) (aether_guard_gated_nodes)
+    expr: |
+      count by (cluster) (aether_agent_chained)
+      unless count by (cluster) (aether_guard_gated_nodes)
+      unless count by (cluster) (aether_agent_managed == 1)
     for: 5m
     labels:
       severity: critical

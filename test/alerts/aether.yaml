@@ -68,7 +68,7 @@ tests:
     - labels: 'ALERTS{alertname="AetherPluginFailing", alertstate="firing", severity="warning", instance="a", command="ADD", cause="InvalidNetNS"}'
       value: 1
 
-- name: one cluster has no guard; another one has, and a third has no Aether
+- name: one cluster has no guard; another one has, a third has no Aether, and the manager guards a fourth
   interval: 1m
   input_series:
   - {series: 'aether_agent_chained{cluster="a", instance="1"}', values: '1x20'}
@@ -77,6 +77,9 @@ tests:
   - {series: 'aether_agent_chained{cluster="b", instance="1"}', values: '1x20'}
   - {series: 'aether_guard_gated_nodes{cluster="b", instance="guard"}', values: '3x20'}
   - {series: 'up{cluster="c"}', values: '1x20'}
+  - {series: 'aether_agent_managed{cluster="a", instance="1"}', values: '0x20'}
+  - {series: 'aether_agent_chained{cluster="d", instance="1"}', values: '1x20'}
+  - {series: 'aether_agent_managed{cluster="d", instance="1"}', values: '1x20'}
   promql_expr_test:
   - {expr: *firing, eval_time: 6m}
   - expr: *firing

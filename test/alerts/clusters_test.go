@@ -65,6 +65,7 @@ var alertCases = map[string]alertCase{
 	"AetherAgentUnchained":        {`aether_agent_chained{}`, "1x80", "0x80", `severity="warning", instance="node"`},
 	"AetherPluginTakenOut":        {`aether_agent_conflist_reasserts_total{}`, "0x80", "0+1x80", `severity="warning", instance="node"`},
 	"AetherTaintConflict":         {`aether_agent_taints_removed_total{}`, "1x70 3x10", "0+1x80", `severity="warning", instance="node"`},
+	"FiveSpotAetherNodeGated":     {`caap5spot_aether_longest_gated_seconds{object_namespace="team",cluster_name="w"}`, "60x80", "700x80", `severity="warning", namespace="team", object_namespace="team", cluster_name="w"`},
 	"FiveSpotPoliciesNotRetained": {`caap5spot_unretained_policies{}`, "0x80", "1x80", `severity="warning"`},
 	"FiveSpotClusterSleepsSoon": {`caap5spot_object_next_size_timestamp_seconds{namespace="caap5spot-system",object_namespace="team",cluster_name="w",size="0"}`,
 		"5401x80", "5400x80", `severity="none", namespace="team", object_namespace="team", cluster_name="w"`},

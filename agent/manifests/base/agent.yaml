@@ -102,6 +102,9 @@ spec:
           valueFrom:
             fieldRef:
               fieldPath: metadata.name
+        # An AetherAddon sets this to "true". Its manager stands in for the guard, so the alert AetherGuardMissing is off.
+        - name: AETHER_MANAGED
+          value: "false"
         # Probe every second, because the Node stays tainted until the agent is Ready. The agent repairs
         # its files within the default threshold of three failures, so a repair does not make it unready.
         readinessProbe:

@@ -35,6 +35,9 @@ const (
 	PreviousDirsVariable = "FORMER_CNI_FOLDERS"
 )
 
+// ManagedVariable is the environment variable that is "true" for an agent that an AetherAddon has installed.
+const ManagedVariable = "AETHER_MANAGED"
+
 // NodeRoot is where the host's root directory is mounted in the installer.
 const NodeRoot = "/host/root"
 

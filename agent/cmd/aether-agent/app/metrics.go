@@ -17,12 +17,14 @@ limitations under the License.
 package app
 
 import (
+	"os"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/aether/names"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/version"
 )
 
@@ -51,10 +53,19 @@ var (
 		Help:        "Always 1. The version label holds the agent's version.",
 		ConstLabels: prometheus.Labels{"version": version.Get().Version},
 	}, func() float64 { return 1 })
+	managed = prometheus.NewGaugeFunc(prometheus.GaugeOpts{
+		Namespace: namespace, Subsystem: subsystem, Name: "managed",
+		Help: "1 if an AetherAddon has installed the agent, so that the manager stands in for a missing guard, otherwise 0.",
+	}, func() float64 {
+		if os.Getenv(names.ManagedVariable) == "true" {
+			return 1
+		}
+		return 0
+	})
 )
 
 func init() {
-	metrics.Registry.MustRegister(reasserts, cniDuration, cniFailures, buildInfo)
+	metrics.Registry.MustRegister(reasserts, cniDuration, cniFailures, buildInfo, managed)
 	for _, command := range []string{socket.Add, socket.Check, socket.Del, socket.GC, socket.Status} {
 		cniDuration.WithLabelValues(command) // Start each series at zero, so that rate() counts the first request.
 	}
