@@ -248,7 +248,9 @@ func (m *member) findUnavailableCause(needsConnection bool) string {
 	hasNoAgentNodes := false
 	if m.installation != nil {
 		appliedReason = conditions.GetReason(m.installation, v1alpha1.AppliedCondition)
-		hasNoAgentNodes = !m.isReady() && ptr.Deref(m.installation.Status.Agents.Desired, 1) == 0
+		// A Cluster without Nodes is Ready only because the manager stands in for its guard.
+		lacksGuard := conditions.GetReason(m.installation, v1alpha1.GuardReadyCondition) == v1alpha1.ManagerGuardsReason
+		hasNoAgentNodes = (lacksGuard || !m.isReady()) && ptr.Deref(m.installation.Status.Agents.Desired, 1) == 0
 	}
 
 	switch {

@@ -81,6 +81,23 @@ func TestNewMemberSkipsAnUnsupportedCluster(t *testing.T) {
 	g.Expect(m.unavailableCause).To(Equal("Aether needs Kubernetes 1.30 or later"))
 }
 
+// A broken agent would otherwise reach every sleeping Cluster in one night, and gate all their Nodes in the morning.
+func TestNewMemberUpdatesAClusterThatTheManagerGuardsOnlyWhileItHasANode(t *testing.T) {
+	cluster := &clusterv1.Cluster{}
+	cluster.Status.Conditions = []metav1.Condition{{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue}}
+	installation := &v1alpha1.AetherInstallation{ObjectMeta: metav1.ObjectMeta{Generation: 1}}
+	installation.Status.ReadyGeneration = 1
+	installation.Status.Conditions = []metav1.Condition{
+		{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue},
+		{Type: v1alpha1.GuardReadyCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.ManagerGuardsReason},
+	}
+
+	for nodes, want := range map[int32]rolloutState{0: stateUnavailable, 1: stateAwaitingUpdate} {
+		installation.Status.Agents.Desired = &nodes
+		NewWithT(t).Expect(newMember(cluster, installation, v1alpha1.AetherInstallationSpec{Release: "next"}).state).To(Equal(want))
+	}
+}
+
 // Changes succeed or fail, Clusters become unreachable and recover, and maxClusters is edited, in random order.
 func TestSelectBatchNeverExceedsMaxClusters(t *testing.T) {
 	property.Check(t, func(t *rapid.T) {
