@@ -583,10 +583,10 @@ spec:
               readyGeneration:
                 description: |-
                   readyGeneration is the latest generation that was rolled out successfully: the agents and the guard
-                  became Ready, and an agent set up the network of a test Pod. After 10 minutes, the rollout counts as
-                  successful even if one Node, or up to 10% of the Nodes, has no Ready agent. The AetherAddon's rollout
-                  moves on when this field equals metadata.generation, so a Node that fails later does not block other
-                  Clusters.
+                  became Ready, and an agent set up the network of a test Pod. A guard that no Node accepts is not waited
+                  for. After 10 minutes, the rollout counts as successful even if one Node, or up to 10% of the Nodes,
+                  has no Ready agent. The AetherAddon's rollout moves on when this field equals metadata.generation, so
+                  a Node that fails later does not block other Clusters.
                 format: int64
                 minimum: 1
                 type: integer
