@@ -65,6 +65,8 @@ type machine struct {
 	node  *nodes.Node
 	start time.Time
 	join  *join // nil if the node joins without kubeadm
+	// reboots is the value of spec.reboots that the node has followed. Only Ensure uses it.
+	reboots int32
 }
 
 // AddCluster sets the source of credentials for a cluster's nodes. The cluster's API server must be reachable at the network's address.
@@ -112,7 +114,7 @@ func (b *Backend) Run(ctx context.Context) error {
 	return errors.Join(errs...)
 }
 
-// Ensure creates the machine unless it exists.
+// Ensure creates the machine unless it exists, and reboots it if spec.reboots has risen.
 func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status, error) {
 	b.mu.Lock()
 	if b.runs == 0 {
@@ -125,7 +127,7 @@ func (b *Backend) Ensure(ctx context.Context, m backend.Machine) (backend.Status
 	}
 	b.mu.Unlock()
 	if present != nil {
-		return present.status(), nil
+		return present.status(), present.rebootIfAsked(ctx, m.Spec.Reboots)
 	}
 	if credentials == nil {
 		return backend.Status{}, reconcile.TerminalError(fmt.Errorf(
@@ -175,7 +177,7 @@ func (b *Backend) make(ctx context.Context, m *backend.Machine, credentials Cred
 	if err != nil {
 		return nil, err
 	}
-	made := &machine{uid: m.UID, node: node, start: m.StartTime}
+	made := &machine{uid: m.UID, node: node, start: m.StartTime, reboots: m.Spec.Reboots}
 	if made.start.IsZero() {
 		made.start = time.Now()
 	}
@@ -183,6 +185,14 @@ func (b *Backend) make(ctx context.Context, m *backend.Machine, credentials Cred
 		made.join = bootstrap(node, config)
 	}
 	return made, nil
+}
+
+func (m *machine) rebootIfAsked(ctx context.Context, reboots int32) error {
+	if reboots <= m.reboots {
+		return nil
+	}
+	m.reboots = reboots
+	return m.node.Reboot(ctx)
 }
 
 func (m *machine) status() backend.Status {

@@ -76,6 +76,12 @@ spec:
                 maxLength: 512
                 minLength: 1
                 type: string
+              reboots:
+                description: reboots counts the requested reboots. Raise it to reboot
+                  a running machine of the kubelet backend.
+                format: int32
+                minimum: 1
+                type: integer
               simulated:
                 description: simulated holds the settings for the simulated backend.
                 minProperties: 1

@@ -87,6 +87,11 @@ type HostMachineSpec struct {
 	// +optional
 	Backend BackendType `json:"backend,omitempty"`
 
+	// reboots counts the requested reboots. Raise it to reboot a running machine of the kubelet backend.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	Reboots int32 `json:"reboots,omitempty"`
+
 	// simulated holds the settings for the simulated backend.
 	// +optional
 	Simulated SimulatedMachine `json:"simulated,omitempty,omitzero"`
