@@ -43,6 +43,11 @@ func (s *scenario) addPoolsOfTour(ctx context.Context) error {
 
 // prepareGuides adds the pool and the workload clusters that only the quick start and the guides use.
 func (s *scenario) prepareGuides(ctx context.Context) error {
+	// On real nodes, the tour ends with empty pools.
+	if err := s.checkKubectl(ctx, "scale", "machinedeployment", "workers", "--replicas=1"); err != nil {
+		return err
+	}
+
 	s.printf("creating the empty pool gpu, for the manifests of the README and the quick start")
 	if err := s.env.AddEmptyPool(ctx, "workload-1", "gpu", infrav1.HostMachineSpec{Backend: s.backend}); err != nil {
 		return fmt.Errorf("creating the pool gpu: %w", err)

@@ -89,6 +89,7 @@ export KUBECONFIG=%[1]s WORKLOAD=%[2]s METRICS=%[4]s LOG=%[5]s PATH=%[3]s:"$PATH
           grep ' cause=' "$LOG"    # why the manager scaled each pool
 
           Continue with docs/quick-start.md to schedule a tainted Machine and a pool,
+          with docs/night-host.md to reboot a tainted host with Aether,
           with docs/how-to/clusterclasses.md to taint the pools of a ClusterClass,
           with docs/how-to/sleep.md to put a pool of a chart to sleep,
           or with docs/how-to/lend-hosts.md to lend hosts from a spreadsheet.

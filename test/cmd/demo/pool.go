@@ -21,7 +21,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 	"time"
 
@@ -154,9 +153,8 @@ func (s *scenario) showPoolAtSize(ctx context.Context, size int32) error {
 	if err := s.waitFor(ctx, fmt.Sprintf("the pool to have %d Nodes", size), func() (bool, error) {
 		sp, nodes := &v1alpha1.ScheduledPool{}, &corev1.NodeList{}
 		err := errors.Join(s.env.Client.Get(ctx, key, sp), s.workload.Client.List(ctx, nodes))
-		ofPool := slices.DeleteFunc(nodes.Items, func(n corev1.Node) bool { return strings.HasPrefix(n.Name, guardPool) })
 		return environment.Condition(sp, v1alpha1.ReadyCondition) == "True/"+v1alpha1.PoolAtSizeReason &&
-			ptr.Equal(sp.Status.ReadyNodes, &size) && len(ofPool) == int(size), err
+			ptr.Equal(sp.Status.ReadyNodes, &size) && len(nodes.Items) == int(size), err
 	}); err != nil {
 		return err
 	}

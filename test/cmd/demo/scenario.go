@@ -96,7 +96,6 @@ func (s *scenario) showTour(ctx context.Context) error {
 	if s.backend == infrav1.KubeletBackend {
 		steps = append(steps, []step{
 			{"An AetherAddon installs Aether", s.installAether},
-			{"A Node reboots: a Pod waits for Aether", s.rebootNode},
 			{"The CNI configuration is overwritten: Aether repairs it", s.stripPlugin},
 		}...)
 	}
@@ -109,6 +108,12 @@ func (s *scenario) showTour(ctx context.Context) error {
 		{"A NodeGate keeps Pods off a new Node until its agent is ready", inOrder(s.gateNode, s.releaseNode)},
 		{"A Booking wakes the pool", s.showFleet},
 	}...)
+	if s.backend == infrav1.KubeletBackend {
+		steps = append(steps, []step{
+			{"The pools sleep: a tainted night host is the only Node", s.keepOnlyNightHost},
+			{"The night host reboots: a Pod waits for Aether", s.rebootNode},
+		}...)
+	}
 	for _, step := range steps {
 		s.heading(step.title)
 		if err := step.run(ctx); err != nil {
