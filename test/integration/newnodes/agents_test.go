@@ -244,6 +244,17 @@ var _ = It("A Cluster behind a NodeGate wakes although a webhook hangs that must
 	Eventually(pods("webhook")).Should(allOn(sm.Name))
 })
 
+var _ = It("A Node that is Ready at once gets Aether's taint, and is opened for a webhook that must admit the agent's Pod", func() {
+	aether := installAether()
+	fast := createHost(simulated(`{"readyAfter":"0"}`))
+	Eventually(taintsOf(fast.Name)).Should(ConsistOf(aether.taint()))
+
+	createDeployment("webhook", 1)
+	addUnavailableWebhook(aether.daemonSet.Namespace)
+	second := createHost(simulated(`{"readyAfter":"0"}`))
+	Eventually(pods("webhook")).Should(allOn(second.Name))
+})
+
 var _ = It("A Node without a Machine gets Aether's taint at once, and needs no manager after that", func() {
 	aether := installAether()
 	node := expectations.Create(ctx, workload.Client, expectations.NewNode(uniqueName("foreign")), func(node *corev1.Node) {
