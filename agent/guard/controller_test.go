@@ -167,7 +167,7 @@ func withoutAgents(count int, funcs interceptor.Funcs) (*Reconciler, []*corev1.N
 	return r, nodes
 }
 
-var twentyPercent = replica.Share{intstr.FromString("20%")}
+var twentyPercent = replica.Share{IntOrString: intstr.FromString("20%")}
 
 func TestReconcileKeepsToMaxClosedWithConcurrentWorkers(t *testing.T) {
 	g := NewWithT(t)
