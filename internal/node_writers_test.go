@@ -64,7 +64,7 @@ func TestOnlyTheListedFunctionsWriteNodes(t *testing.T) {
 			name := path.Join(strings.TrimPrefix(p.PkgPath, modulePrefix), filepath.Base(p.Fset.File(file.Pos()).Name()))
 			for _, declaration := range file.Decls {
 				function, isFunction := declaration.(*ast.FuncDecl)
-				if isFunction && name != "internal/taints/write.go" && writesNode(p.TypesInfo, function) {
+				if isFunction && path.Dir(name) != "internal/taints" && writesNode(p.TypesInfo, function) {
 					found = append(found, name+": "+function.Name.Name)
 				}
 			}
@@ -96,7 +96,7 @@ func isNodeWrite(info *types.Info, call *ast.CallExpr) bool {
 
 	from := callee.Pkg().Path()
 	if from == modulePrefix+"internal/taints" {
-		return callee.Name() == "Apply" || callee.Name() == "Write"
+		return slices.Contains([]string{"Apply", "Swap", "Write"}, callee.Name())
 	}
 
 	isOfClient := from == "sigs.k8s.io/controller-runtime/pkg/client" || strings.HasPrefix(from, "k8s.io/client-go/kubernetes/")

@@ -59,7 +59,7 @@ type Host interface {
 	// Ready first and then removes the startup taint, so the opposite order could show an unready agent on an untainted Node.
 	ReadCached(ctx context.Context, node string) (Objects, error)
 	ReadLive(ctx context.Context, node string) (Objects, error)
-	// Write changes a Node. It returns a conflict if the Node has changed since it was read.
+	// Write changes the taints of a Node. It returns a conflict at least if they have changed since the Node was read.
 	Write(ctx context.Context, node *corev1.Node, change func(*corev1.Node)) (*corev1.Node, error)
 	// Limit returns the setting maxClosed.
 	Limit() intstr.IntOrString

@@ -78,7 +78,7 @@ func (h host) ReadLive(ctx context.Context, name string) (objects replica.Object
 
 func (h host) Write(ctx context.Context, node *corev1.Node, change func(*corev1.Node)) (written *corev1.Node, err error) {
 	err = h.options.Clusters.Do(ctx, h.options.Cluster, func(live client.Client) (err error) {
-		written, err = taints.Write(ctx, live, node, fieldManager, change)
+		written, err = taints.Swap(ctx, live, node, fieldManager, change)
 		return err
 	})
 	return written, err
