@@ -17,14 +17,8 @@ limitations under the License.
 package eviction
 
 import (
-	"maps"
-	"slices"
-
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/labels"
-	"k8s.io/utils/ptr"
 )
 
 // Effect is what a drain does to a Pod. A higher value is worse. The values are stored, so they must not change.
@@ -52,46 +46,4 @@ func EffectOn(pod *corev1.Pod, budgets []policyv1.PodDisruptionBudget) Effect {
 	default:
 		return Harmless
 	}
-}
-
-// isBlocked mirrors the API server, which lets a pending Pod go, and refuses to evict a Pod with several budgets.
-func isBlocked(pod *corev1.Pod, budgets []policyv1.PodDisruptionBudget) bool {
-	var own []*policyv1.PodDisruptionBudget
-	for i := range budgets {
-		if selects(&budgets[i], pod) {
-			own = append(own, &budgets[i])
-		}
-	}
-
-	if len(own) == 0 || pod.Status.Phase == corev1.PodPending {
-		return false
-	}
-	return len(own) > 1 || !allowsEviction(own[0], pod)
-}
-
-func selects(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
-	if budget.Namespace != pod.Namespace {
-		return false
-	}
-	selector, err := metav1.LabelSelectorAsSelector(budget.Spec.Selector)
-	return err == nil && selector.Matches(labels.Set(pod.Labels))
-}
-
-func allowsEviction(budget *policyv1.PodDisruptionBudget, pod *corev1.Pod) bool {
-	isMet := budget.Status.DesiredHealthy > 0 && budget.Status.CurrentHealthy >= budget.Status.DesiredHealthy
-	letsUnreadyPodsGo := isMet || ptr.Deref(budget.Spec.UnhealthyPodEvictionPolicy, "") == policyv1.AlwaysAllow
-	return budget.Status.DisruptionsAllowed > 0 || !IsReady(pod) && letsUnreadyPodsGo
-}
-
-// AreAlikeForBudgets reports whether any disruption budget gives the same answer for two Pods.
-func AreAlikeForBudgets(a, b *corev1.Pod) bool {
-	haveSameBudgets := a.Namespace == b.Namespace && maps.Equal(a.Labels, b.Labels)
-	return haveSameBudgets && a.Status.Phase == b.Status.Phase && IsReady(a) == IsReady(b)
-}
-
-// IsReady reports whether a disruption budget counts a Pod as healthy.
-func IsReady(pod *corev1.Pod) bool {
-	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
 }
