@@ -93,8 +93,17 @@ func budgetOf(app string, healthy, allowed int32) *policyv1.PodDisruptionBudget 
 	return &policyv1.PodDisruptionBudget{
 		ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: app},
 		Spec:       policyv1.PodDisruptionBudgetSpec{Selector: &metav1.LabelSelector{MatchLabels: map[string]string{"app": app}}, MaxUnavailable: new(intstr.FromInt32(allowed))},
-		Status:     policyv1.PodDisruptionBudgetStatus{CurrentHealthy: healthy, ExpectedPods: healthy, DisruptionsAllowed: allowed},
+		Status:     policyv1.PodDisruptionBudgetStatus{CurrentHealthy: healthy, DesiredHealthy: healthy - allowed, ExpectedPods: healthy, DisruptionsAllowed: allowed},
 	}
+}
+
+// withLocalVolume returns a Pod, and the volume of its claim in the form that local-path-provisioner gives it.
+func withLocalVolume(pod *corev1.Pod) []client.Object {
+	pod.Spec.Volumes = []corev1.Volume{{Name: "data", VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: pod.Name}}}}
+	volume := &corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: pod.Name}}
+	volume.Spec.ClaimRef = &corev1.ObjectReference{Namespace: pod.Namespace, Name: pod.Name}
+	volume.Spec.HostPath = &corev1.HostPathVolumeSource{Path: "/var/local-path-provisioner/" + pod.Name}
+	return []client.Object{pod, volume}
 }
 
 func policyWebhook(name string, failure admissionv1.FailurePolicyType, resource string) []client.Object {
@@ -116,6 +125,12 @@ func TestExplainForeseesTheNextClosing(t *testing.T) {
 	attacher := podOf("ReplicaSet", "csi", "desk", func(p *corev1.Pod) { p.Spec.Containers = []corev1.Container{{Name: "csi-attacher"}} })
 	awaited := func(p *corev1.Pod) { p.Labels[clusterv1.PodDrainLabel] = "wait-completed" }
 	finished := func(p *corev1.Pod) { p.Status.Phase = corev1.PodSucceeded }
+	skipped := func(p *corev1.Pod) { p.Labels[clusterv1.PodDrainLabel] = "skip" }
+	emptyDir := func(p *corev1.Pod) {
+		p.Spec.Volumes = []corev1.Volume{{Name: "scratch", VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}}}
+	}
+	usedUp := budgetOf("dns", 1, 0)
+	usedUp.Status.ExpectedPods = 2
 
 	for name, row := range map[string]struct {
 		target       string
@@ -139,6 +154,30 @@ func TestExplainForeseesTheNextClosing(t *testing.T) {
 		"a pool keeps its costliest Node": {
 			target: "sp/web", objects: []client.Object{podOf("StatefulSet", "db", "web-a"), budgetOf("db", 1, 0), podOf("Job", "sum", "web-b")},
 			want: "web-b web-c|LosesWork|shop/sum-on-web-b",
+		},
+		"it keeps data rather than a budget": {
+			target: "sp/web", objects: append(withLocalVolume(podOf("ReplicaSet", "wiki", "web-a")), podOf("StatefulSet", "db", "web-c"), budgetOf("db", 1, 0)),
+			want: "web-b web-c|Blocks|shop/db-on-web-c",
+		},
+		"it keeps a Job rather than a mesh": {
+			target: "sp/web", objects: []client.Object{podOf("Job", "sum", "web-a"), podOf("ReplicaSet", "web", "web-b", emptyDir), podOf("ReplicaSet", "api", "web-b", emptyDir)},
+			want: "web-b web-c||",
+		},
+		"it keeps a Job although a budget refuses now": {
+			target: "sp/web", objects: []client.Object{podOf("Job", "sum", "web-a"), podOf("ReplicaSet", "dns", "web-b"), usedUp},
+			want: "web-b web-c|Blocks|shop/dns-on-web-b",
+		},
+		"a StatefulSet has an emptyDir": {
+			target: "desk", objects: []client.Object{podOf("StatefulSet", "tsdb", "desk", emptyDir)},
+			want: "desk|LosesWork|shop/tsdb-on-desk", remedy: `safe-to-evict":"true"`,
+		},
+		"the data of a skipped Pod is on the host": {
+			target: "desk", objects: withLocalVolume(podOf("ReplicaSet", "wiki", "desk", skipped)),
+			want: "desk|LosesData|shop/wiki-on-desk",
+		},
+		"data comes first, also behind a budget": {
+			target: "desk", objects: append(withLocalVolume(podOf("StatefulSet", "db", "desk")), budgetOf("db", 1, 0)),
+			want: "desk|LosesData Blocks|shop/db-on-desk shop/db-on-desk",
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -173,6 +212,22 @@ func TestForecastOfAClusterHasOneSectionAndSendsEachListOnce(t *testing.T) {
   Also evicted, without a loss: 1 Pod. Run the commands in the workload cluster.
 $`))
 	g.Expect(len(workload.Requests())).To(BeNumerically("<=", 14), "%q", workload.Requests())
+}
+
+func TestForecastNamesAPodWhoseDataIsOnTheHostWithoutACommand(t *testing.T) {
+	newClosingLab().logIn(t, withLocalVolume(podOf("ReplicaSet", "wiki", "desk"))...)
+	out, _, err := plugin.ExecuteLine(t, "explain desk")
+	NewWithT(t).Expect(out, err).To(HaveSuffix(`
+  Loses data: ReplicaSet shop/wiki (Pod wiki-on-desk): a PersistentVolume is deleted with the host, and the Pod stays Pending without it.
+    Move the data to a network volume, or to a Node that no schedule removes.
+`))
+}
+
+func TestForecastContinuesIfItMayNotListVolumes(t *testing.T) {
+	workload := newClosingLab().logIn(t, append(withLocalVolume(podOf("ReplicaSet", "wiki", "desk")), podOf("Job", "sum", "desk"))...)
+	workload.Unreadable = "persistentvolumes"
+	out, _, err := plugin.ExecuteLine(t, "explain desk")
+	NewWithT(t).Expect(out, err).To(MatchRegexp(`Loses work: Job shop/sum(?s:.*)could not be checked: .*persistentvolumes`))
 }
 
 func TestStopForeseesItsClosingOnlyInADryRun(t *testing.T) {

@@ -19,8 +19,6 @@ package nodes
 import (
 	"cmp"
 	"context"
-	"maps"
-	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -71,7 +69,7 @@ func (k *Keeper) countWork(ctx context.Context, req reconcile.Request, in decide
 
 	var pods []string
 	listed := k.DoLive(ctx, req, in.Cluster, func(ctx context.Context, live client.Client) (err error) {
-		pods, r.Effect, err = k.readWork(ctx, live, in, node.Name)
+		pods, r.Effects, err = k.readWork(ctx, live, in, node.Name)
 		return err
 	})
 	if listed.Outcome != workload.Done {
@@ -84,16 +82,12 @@ func (k *Keeper) countWork(ctx context.Context, req reconcile.Request, in decide
 	return r
 }
 
-// readWork returns the sorted names of the Pods that count as work, and the worst effect of a drain if the input asks for it.
-func (k *Keeper) readWork(ctx context.Context, live client.Client, in decide.Input, node string) (pods []string, worst eviction.Effect, err error) {
-	if !in.JudgesWork {
-		pods, err = k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node, time.Now().Add(-maxAgeOfIdleNode))
-		return pods, worst, err
+// readWork returns the sorted names of the Pods that count as work, and the effects of a closing if the input asks for them.
+func (k *Keeper) readWork(ctx context.Context, live client.Client, in decide.Input, node string) ([]string, eviction.Tally, error) {
+	if in.JudgesWork {
+		return k.reads.JudgeWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node)
 	}
 
-	effects, err := k.reads.JudgeWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node)
-	for _, effect := range effects {
-		worst = max(worst, effect)
-	}
-	return slices.Sorted(maps.Keys(effects)), worst, err
+	pods, err := k.reads.ListWork(ctx, k.APIReader, live, in.Cluster, in.Machine, node, time.Now().Add(-maxAgeOfIdleNode))
+	return pods, eviction.Tally{}, err
 }

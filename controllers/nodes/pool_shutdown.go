@@ -112,7 +112,8 @@ func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result 
 	state := shutdown.PoolRecordOf(machine)
 	state.Pods = result.Pods
 	state.Example = result.Example
-	state.Effect = result.Effect
+	state.Effect = result.Effects.Worst()
+	state.Effects = result.Effects
 	state.Problem = result.Message
 	state.Protected = result.Protected && state.Stage == shutdown.Counting
 

@@ -98,7 +98,8 @@ func TestPodsAreCountedOnANodeThatClusterAPIHasNotLinked(t *testing.T) {
 func TestCountForAChoiceReportsWhatADrainWouldDo(t *testing.T) {
 	o := newOwned(t, undeclared, podOn("a", "build"))
 	o.enter(shutdown.Counting)
-	o.g.Expect(shutdown.PoolRecordOf(o.machine)).To(And(HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork)))
+	o.g.Expect(shutdown.PoolRecordOf(o.machine)).To(And(
+		HaveField("Pods", HaveValue(BeEquivalentTo(1))), HaveField("Effect", eviction.LosesWork), HaveField("Effects", eviction.Tally{LosesWork: 1})))
 }
 
 func TestLostCordonIsRestoredOnlyAfterTheAnswerOfTheDrainIsWithdrawn(t *testing.T) {

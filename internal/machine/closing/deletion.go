@@ -28,7 +28,7 @@ import (
 // the timeouts have expired. The owner then calls [shutdown.SetSkipsAfterOwnDrain], so that Cluster API does not drain again.
 func (a *attempt) permitDeletion(ctx context.Context, result workload.Result) DrainReport {
 	report := a.judge(a.found)
-	report.LostWork = a.memory.reportLostWork(ctx, a.Machine)
+	report.LostWork = a.memory.losses.report(ctx, a.Machine)
 	if result.Outcome == workload.Done && !report.IsOver {
 		report.RetryAfter = a.retryAfter(report.Progress)
 	}

@@ -19,7 +19,10 @@ package closing
 import (
 	"context"
 	"fmt"
+	"slices"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -30,32 +33,54 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/nodepods"
 )
 
-// JudgeWork returns what a drain would do to each Pod that counts as work on a Node, by NAMESPACE/NAME. The result is for
-// choosing among Nodes, and can be slightly out of date.
-func (s *SharedReads) JudgeWork(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node string) (map[string]eviction.Effect, error) {
+// JudgeWork returns the sorted names of the Pods that count as work on a Node, as NAMESPACE/NAME, and what a closing would
+// do to the Node's Pods. The result is for choosing among Nodes, and can be slightly out of date.
+func (s *SharedReads) JudgeWork(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, node string) (names []string, effects eviction.Tally, _ error) {
 	v, err := s.visitByName(ctx, management, remote, cluster, machine, node)
 	if err != nil {
-		return nil, err
+		return nil, effects, err
 	}
 	if err := v.readCachedPods(ctx); err != nil {
-		return nil, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
+		return nil, effects, fmt.Errorf("listing the Pods of Node %s: %w", node, err)
 	}
 
 	pods, err := v.classify(quiet(ctx), *v.helper)
-	if err != nil || len(pods.Pods()) == 0 {
-		return nil, err
-	}
-
-	budgets, err := s.budgets(ctx, remote, client.ObjectKeyFromObject(cluster))
 	if err != nil {
-		return nil, fmt.Errorf("listing PodDisruptionBudgets: %w", err)
+		return nil, effects, err
 	}
 
-	effects := map[string]eviction.Effect{}
-	for _, pod := range pods.Pods() {
-		effects[nameOf(pod)] = eviction.EffectOn(pod, budgets)
+	key := client.ObjectKeyFromObject(cluster)
+	judge := eviction.Judge{Now: time.Now()}
+	if len(pods.Pods()) > 0 {
+		if judge.Budgets, err = s.budgets(ctx, remote, key); err != nil {
+			return nil, effects, fmt.Errorf("listing PodDisruptionBudgets: %w", err)
+		}
 	}
-	return effects, nil
+	if judge.Volumes, err = s.volumesFor(ctx, remote, key, slices.Concat(pods.Pods(), pods.SkippedPods())); err != nil {
+		return nil, effects, fmt.Errorf("listing PersistentVolumes: %w", err)
+	}
+	return sortedNames(pods), judge.Tally(pods.Pods(), pods.SkippedPods()), nil
+}
+
+// volumesFor returns the PersistentVolumes of a Cluster if the judgment of the Pods needs them. It returns none if the
+// kubeconfig may not list them.
+func (s *SharedReads) volumesFor(ctx context.Context, remote client.Reader, cluster client.ObjectKey, pods []*corev1.Pod) (eviction.Volumes, error) {
+	var volumes eviction.Volumes
+	if !slices.ContainsFunc(pods, eviction.NeedsVolumes) {
+		return volumes, nil
+	}
+
+	err := share(ctx, s, readKey{cluster: cluster}, &volumes, func() error {
+		list := &corev1.PersistentVolumeList{}
+		err := remote.List(ctx, list, nodepods.FromServerCache())
+		if apierrors.IsForbidden(err) {
+			ctrl.LoggerFrom(ctx).Error(err, "Judging Pods without regard to their data: allow the Cluster's kubeconfig to list PersistentVolumes")
+			return nil
+		}
+		volumes = eviction.VolumesByClaim(list.Items)
+		return err
+	})
+	return volumes, err
 }
 
 // budgets returns all disruption budgets of a Cluster, or none if its kubeconfig may not list them.

@@ -69,6 +69,7 @@ func (a *attempt) evictPods(ctx context.Context) error {
 	}
 
 	a.noteEvictions(ctx, pods.Pods(), result)
+	a.judgeEvicted(ctx)
 	return nil
 }
 

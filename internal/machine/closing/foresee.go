@@ -28,20 +28,28 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// Foresee returns which of a Node's Pods a drain would evict, and for which it would only wait. It changes nothing.
-func (s *SharedReads) Foresee(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, onNode []corev1.Pod) (evicted, awaited []*corev1.Pod, _ error) {
+// Foreseen holds the Pods of a Node that a drain would evict, only wait for, or skip.
+type Foreseen struct{ Evicted, Awaited, Skipped []*corev1.Pod }
+
+// Foresee returns what a drain would do with the Pods of a Node. It changes nothing.
+func (s *SharedReads) Foresee(ctx context.Context, management client.Reader, remote client.Client, cluster *clusterv1.Cluster, machine *clusterv1.Machine, onNode []corev1.Pod) (Foreseen, error) {
 	v, err := s.visitByName(ctx, management, remote, cluster, machine, machine.Status.NodeRef.Name)
 	if err != nil {
-		return nil, nil, err
+		return Foreseen{}, err
 	}
 
 	ctx = quiet(ctx)
 	v.pods = &corev1.PodList{Items: slices.DeleteFunc(slices.Clone(onNode), func(pod corev1.Pod) bool { return eviction.HasEnded(&pod) })}
 	pods, err := v.classify(ctx, *v.helper)
-	if err != nil || len(pods.Pods()) == 0 {
-		return nil, nil, err
+	if err != nil {
+		return Foreseen{}, err
 	}
 
-	result := v.walkEvictions(ctx, pods, func(*corev1.Pod, *policyv1.Eviction) error { return nil })
-	return slices.Concat(result.PodsDeletionTimestampSet, result.PodsToTriggerEvictionLater), slices.Concat(result.PodsToWaitCompletedNow, result.PodsToWaitCompletedLater), nil
+	found := Foreseen{Skipped: pods.SkippedPods()}
+	if len(pods.Pods()) > 0 {
+		result := v.walkEvictions(ctx, pods, func(*corev1.Pod, *policyv1.Eviction) error { return nil })
+		found.Evicted = slices.Concat(result.PodsDeletionTimestampSet, result.PodsToTriggerEvictionLater)
+		found.Awaited = slices.Concat(result.PodsToWaitCompletedNow, result.PodsToWaitCompletedLater)
+	}
+	return found, nil
 }

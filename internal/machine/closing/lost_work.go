@@ -21,37 +21,78 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/klog/v2"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// maxLostWorkBytes is enough for the usual maximum of 110 Pods.
-const maxLostWorkBytes = 12000
+// maxLostWorkBytes is enough for the usual maximum of 110 Pods. maxLostDataBytes limits the Pods that are named again.
+const maxLostWorkBytes, maxLostDataBytes = 12000, 2000
 
-func (r *round) noteEviction(pod *corev1.Pod) {
-	if _, isKnown := r.lostWork[keyOf(pod)]; !isKnown && eviction.EffectOn(pod, nil) == eviction.LosesWork {
-		r.lostWork[keyOf(pod)] = false
+// losses follows the evicted Pods of a drain until their losses are reported.
+type losses struct {
+	// evicted holds all of them, because a cached list can show a Pod again.
+	evicted  sets.Set[podKey]
+	unjudged []*corev1.Pod
+	// work names the Pods whose loss is not reported yet, and data those of them whose data is on the host.
+	work, data []string
+}
+
+func (l *losses) noteEviction(pod *corev1.Pod) {
+	if !l.evicted.Has(keyOf(pod)) {
+		l.evicted.Insert(keyOf(pod))
+		l.unjudged = append(l.unjudged, pod)
 	}
 }
 
-// reportLostWork logs the evicted Pods that have lost work since its last call, and returns the message for an Event, or "".
-// It does not wait for the end of the drain, which can last all night, or be cancelled.
-func (r *round) reportLostWork(ctx context.Context, machine *clusterv1.Machine) string {
-	var names []string
-	for pod, isReported := range r.lostWork {
-		if !isReported {
-			names, r.lostWork[pod] = append(names, pod.name.String()), true
+// judgeEvicted finds out what the evicted Pods have lost. If the volumes cannot be read, the drain continues, and its next
+// attempt judges the Pods whose loss depends on them.
+func (a *attempt) judgeEvicted(ctx context.Context) {
+	l := &a.memory.losses
+	volumes, err := a.drainer.reads.volumesFor(ctx, a.visit.remote, client.ObjectKeyFromObject(a.Cluster), l.unjudged)
+	if err != nil {
+		a.log.Error(err, "Failed to find out whether the evicted Pods have data on their host")
+	}
+
+	judge := eviction.Judge{Volumes: volumes, Now: a.Now}
+	var postponed []*corev1.Pod
+	for _, pod := range l.unjudged {
+		switch loss := judge.LossOf(pod); {
+		case loss == eviction.DataOnHost:
+			l.work = append(l.work, nameOf(pod))
+			l.data = append(l.data, nameOf(pod))
+		case loss != eviction.NoLoss:
+			l.work = append(l.work, nameOf(pod))
+		case err != nil && eviction.NeedsVolumes(pod):
+			postponed = append(postponed, pod)
 		}
 	}
-	if len(names) == 0 {
+	l.unjudged = postponed
+}
+
+// report logs the evicted Pods that have lost work since its last call, and returns the message for an Event, or "".
+// It does not wait for the end of the drain, which can last all night, or be cancelled.
+func (l *losses) report(ctx context.Context, machine *clusterv1.Machine) string {
+	work, data := l.work, l.data
+	l.work, l.data = nil, nil
+	if len(work) == 0 {
 		return ""
 	}
 
-	slices.Sort(names)
-	ctrl.LoggerFrom(ctx).Info("Evicted Pods that lose work", "Machine", klog.KObj(machine), "pods", names)
-	return "The drain of Machine " + machine.Name + " has evicted Pods that lose work: " + status.JoinWithin(names, maxLostWorkBytes)
+	slices.Sort(work)
+	slices.Sort(data)
+	details := []any{"Machine", klog.KObj(machine), "pods", work}
+	message := "The drain of Machine " + machine.Name + " has evicted Pods that lose work: " + status.JoinWithin(work, maxLostWorkBytes)
+	if len(data) > 0 {
+		details = append(details, "podsWithDataOnHost", data)
+		message += ". These have a volume that is deleted with the host, and stay Pending without it: " + status.JoinWithin(data, maxLostDataBytes)
+	}
+
+	ctrl.LoggerFrom(ctx).Info("Evicted Pods that lose work", details...)
+	return message
 }

@@ -24,6 +24,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -57,8 +58,7 @@ type round struct {
 	// cordonedSince is the time since which each check has found the cordon, or zero.
 	cordonedSince time.Time
 	witness       witness
-	// lostWork tells for each evicted Pod that has lost work whether it has been reported. A cached list can show it again.
-	lostWork map[podKey]bool
+	losses        losses
 	// fewestPods is the lowest number of Pods that an attempt has found, and progressedAt the time of the first such attempt.
 	fewestPods   int
 	progressedAt time.Time
@@ -85,7 +85,7 @@ func (d *Drainer) roundOf(machine *clusterv1.Machine) *round {
 	key := drainKey{machine: client.ObjectKeyFromObject(machine), started: shutdown.DrainOf(machine).Started.Unix()}
 	r, found := d.rounds.Get(key)
 	if !found {
-		r = &round{lostWork: map[podKey]bool{}}
+		r = &round{losses: losses{evicted: sets.New[podKey]()}}
 	}
 	d.rounds.Set(key, r, roundMemory)
 	return r
@@ -160,7 +160,7 @@ func (r *round) evict(ctx context.Context, sender eviction.Client, request evict
 	r.answers[key] = sender.Send(requestCtx, request.pod, request.body)
 	if r.answers[key] == nil {
 		r.witness = witness{uid: key.uid, evictedAt: sent, listedIn: request.listedIn}
-		r.noteEviction(request.pod)
+		r.losses.noteEviction(request.pod)
 	}
 	return r.answers[key]
 }

@@ -58,8 +58,10 @@ type PoolRecord struct {
 	Pods *int32 `json:"pods,omitempty"`
 	// Example names one of these Pods.
 	Example string `json:"example,omitempty"`
-	// Effect is the worst that a drain would do to one of these Pods. It is set in the stage Counting.
-	Effect eviction.Effect `json:"effect,omitempty"`
+	// Effect is the worst that a closing would do to a Pod of the Node, and Effects counts the Pods of each effect. They are
+	// set in the stage Counting.
+	Effect  eviction.Effect `json:"effect,omitempty"`
+	Effects eviction.Tally  `json:"effects,omitzero"`
 	// Problem explains why the Node could not be checked or updated.
 	Problem string `json:"problem,omitempty"`
 }

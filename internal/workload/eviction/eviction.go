@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package eviction evicts the Pods that came too early: those that reached a Node before its taints, and those that
-// started without Aether.
+// started without Aether. It also judges what a closing takes from a Pod.
 package eviction
 
 import (

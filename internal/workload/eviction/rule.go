@@ -44,44 +44,22 @@ const (
 // LosesNothing reports whether the eviction of a Pod from its Node is known to lose neither work, data nor the Pod itself.
 func LosesNothing(pod *corev1.Pod, node *corev1.Node, now time.Time) bool {
 	switch {
-	case LossOf(pod) != NoLoss:
+	case !isReplaced(pod) || mayHaveOptedOut(pod):
 		return false
-	case isSafeToEvict(pod) || Accepts(node, pod):
+	case isSafeToEvict(pod):
+		return true
+	case slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod):
+		return false
+	case Accepts(node, pod):
 		return true
 	default: // A claim can be bound to the disk or the zone of this Node.
 		return !slices.ContainsFunc(pod.Spec.Volumes, isClaim) && now.Sub(BoundAt(pod)) < maxAge
 	}
 }
 
-// LossCause is the reason why an eviction can lose something, even if another Node has room for the Pod.
-type LossCause int
-
-const (
-	// NoLoss applies to all other Pods.
-	NoLoss LossCause = iota
-	// NotReplaced means that the Pod has no controller, or one that may have work to repeat.
-	NotReplaced
-	// OptedOut means that the Pod asks not to be evicted.
-	OptedOut
-	// LocalFiles means that the Pod has files that are deleted with it.
-	LocalFiles
-)
-
-// LossOf returns why an eviction can lose work, data or the Pod itself.
-func LossOf(pod *corev1.Pod) LossCause {
-	switch {
-	case !isReplaced(pod):
-		return NotReplaced
-	case optsOut(pod):
-		return OptedOut
-	case slices.ContainsFunc(pod.Spec.Volumes, isDeletedWithPod) && !isSafeToEvict(pod):
-		return LocalFiles
-	default:
-		return NoLoss
-	}
-}
-
 func isSafeToEvict(pod *corev1.Pod) bool { return pod.Annotations[SafeToEvictAnnotation] == "true" }
+
+func isNotSafeToEvict(pod *corev1.Pod) bool { return pod.Annotations[SafeToEvictAnnotation] == "false" }
 
 // isReplaced reports whether the Pod's controller is known to create another one, which has no work to repeat.
 func isReplaced(pod *corev1.Pod) bool {
@@ -90,8 +68,9 @@ func isReplaced(pod *corev1.Pod) bool {
 	return isBuiltIn && slices.Contains([]string{"ReplicaSet", "StatefulSet", "DaemonSet"}, owner.Kind)
 }
 
-func optsOut(pod *corev1.Pod) bool {
-	return pod.Annotations[SafeToEvictAnnotation] == "false" ||
+// mayHaveOptedOut accepts any value of Karpenter's annotation.
+func mayHaveOptedOut(pod *corev1.Pod) bool {
+	return isNotSafeToEvict(pod) ||
 		metav1.HasAnnotation(pod.ObjectMeta, doNotDisruptAnnotation) ||
 		metav1.HasLabel(pod.ObjectMeta, clusterv1.PodDrainLabel)
 }

@@ -69,7 +69,6 @@ func nodeWith(taints ...corev1.Taint) *corev1.Node {
 }
 
 func TestLosesNothingOnlyIfThePodIsKnownToBeReplacedWithItsData(t *testing.T) {
-	const safeToEvict = "cluster-autoscaler.kubernetes.io/safe-to-evict"
 	safe := annotated(safeToEvict, "true")
 	emptyDir := withVolume(corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
 	claim := withVolume(corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}})
@@ -93,7 +92,8 @@ func TestLosesNothingOnlyIfThePodIsKnownToBeReplacedWithItsData(t *testing.T) {
 		"another group's StatefulSet":  {[]change{ownedBy("apps.kruise.io/v1beta1", "StatefulSet")}, false, false},
 		"no owner":                     {[]change{func(pod *corev1.Pod) { pod.OwnerReferences = nil }}, false, false},
 		"not safe to evict":            {[]change{annotated(safeToEvict, "false")}, false, false},
-		"do-not-disrupt":               {[]change{annotated("karpenter.sh/do-not-disrupt", "true"), safe}, false, false},
+		"do-not-disrupt":               {[]change{annotated(doNotDisrupt, "true"), safe}, false, false},
+		"do-not-disrupt of any value":  {[]change{annotated(doNotDisrupt, "false")}, false, false},
 		"the drain label skip":         {[]change{drainLabel("skip"), safe}, false, false},
 		"the label wait-completed":     {[]change{drainLabel("wait-completed")}, false, false},
 		"an emptyDir":                  {[]change{emptyDir}, false, false},

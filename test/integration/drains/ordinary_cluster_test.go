@@ -331,8 +331,9 @@ var _ = It("An ordinary Cluster gets all its Nodes in each window, and loses no 
 		if day == "monday" { // The forecast does not pack Pods, so it cannot know that the web service lacks room.
 			Expect(foreseen.nodes).To(ConsistOf(append(s.nodes(true)(Default), spare)))
 			Expect(foreseen.pods["Blocks"]).To(ConsistOf("default/database-0"))
+			Expect(foreseen.pods["LosesData"]).To(ConsistOf("default/database-0"))
 			Eventually(lostWork(hosts[desk], hosts[spare], md)).Should(ConsistOf(foreseen.pods["LosesWork"]))
-			Expect(len(foreseen.pods["LosesWork"])).To(BeNumerically(">=", 3))
+			Expect(foreseen.pods["LosesWork"]).To(ConsistOf(HavePrefix("default/long-"), HavePrefix("default/operated-")), "the cache has only scratch space")
 		}
 		s.create(jobOn(desk, "after-"+day))
 

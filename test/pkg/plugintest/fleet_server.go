@@ -54,7 +54,7 @@ var servedKinds = map[schema.GroupVersion][]string{
 	clusterv1.GroupVersion:                          {"Cluster", "MachineDeployment", "MachinePool", "Machine", "MachineSet", "MachineDrainRule"},
 	{Group: "authentication.k8s.io", Version: "v1"}: {"SelfSubjectReview"},
 	coordinationv1.SchemeGroupVersion:               {"Lease"},
-	corev1.SchemeGroupVersion:                       {"Secret", "Node", "Pod", "Namespace", "Service"},
+	corev1.SchemeGroupVersion:                       {"Secret", "Node", "Pod", "Namespace", "Service", "PersistentVolume"},
 	policyv1.SchemeGroupVersion:                     {"PodDisruptionBudget"},
 	admissionregistrationv1.SchemeGroupVersion:      {"ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"},
 	appsv1.SchemeGroupVersion:                       {"DaemonSet"},
@@ -207,7 +207,7 @@ func discover(path string) any {
 		}
 		var resources metav1.APIResourceList
 		for _, kind := range kinds {
-			isNamespaced := !slices.Contains([]string{"SelfSubjectReview", "Node", "Namespace"}, kind) && version.Group != admissionregistrationv1.GroupName
+			isNamespaced := !slices.Contains([]string{"SelfSubjectReview", "Node", "Namespace", "PersistentVolume"}, kind) && version.Group != admissionregistrationv1.GroupName
 			resources.APIResources = append(resources.APIResources, metav1.APIResource{Name: strings.ToLower(kind) + "s", Kind: kind, Namespaced: isNamespaced})
 		}
 		return resources

@@ -19,6 +19,8 @@ package nextclosing
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -59,8 +61,15 @@ func (index budgetIndex) selecting(pod *corev1.Pod) []budget {
 	return lists.Filter(index[pod.Namespace], func(b budget) bool { return b.selector.Matches(labels.Set(pod.Labels)) })
 }
 
-func (index budgetIndex) of(pod *corev1.Pod) []policyv1.PodDisruptionBudget {
-	return lists.Map(index.selecting(pod), func(b budget) policyv1.PodDisruptionBudget { return b.PodDisruptionBudget })
+// ofAny returns each budget that selects one of the Pods once.
+func (index budgetIndex) ofAny(pods ...*corev1.Pod) []policyv1.PodDisruptionBudget {
+	found := map[client.ObjectKey]policyv1.PodDisruptionBudget{}
+	for _, pod := range pods {
+		for _, b := range index.selecting(pod) {
+			found[client.ObjectKeyFromObject(&b.PodDisruptionBudget)] = b.PodDisruptionBudget
+		}
+	}
+	return slices.Collect(maps.Values(found))
 }
 
 // judgeBudgets returns false unless a disruption budget is certain to block the eviction of a Pod, or of its replicas.
@@ -84,7 +93,7 @@ func (f *Forecaster) judgeBudgets(ctx context.Context, plan Plan, pod *corev1.Po
 	b, stranded := own[0], n.countStranded(own[0])
 	relax := func([]*corev1.Pod) remedy { return relaxBudget(&b.PodDisruptionBudget, max(stranded, 1)) }
 	switch allowed := b.Status.DisruptionsAllowed; {
-	case eviction.EffectOn(pod, index.of(pod)) == eviction.Blocked:
+	case eviction.IsRefusedNow(pod, index.ofAny(pod)):
 		return verdict{Blocks, pod, "budget " + b.Name + " allows no eviction", relax}, true, nil
 	case stranded > allowed && isStrandedInBudget(n, pod):
 		return verdict{Blocks, pod, fmt.Sprintf("no Node stays for %d Pods, and budget %s lets only %d go", stranded, b.Name, allowed), relax}, true, nil

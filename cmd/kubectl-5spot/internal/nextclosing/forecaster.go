@@ -23,6 +23,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,16 +57,17 @@ type Forecaster struct {
 
 	nodes    memo.Cache[struct{}, map[string]*corev1.Node]
 	budgets  memo.Cache[struct{}, budgetIndex]
-	drains   memo.Cache[string, nodeDrain]
+	volumes  memo.Cache[struct{}, eviction.Volumes]
+	drains   memo.Cache[string, closing.Foreseen]
 	nights   memo.Cache[int64, *night]
 	webhooks memo.Cache[int64, []Finding]
+	// volumesDenied is set once the list of PersistentVolumes has been forbidden. Like the manager, the forecast then
+	// continues without them.
+	volumesDenied error
 }
 
 // NewForecaster sends no request.
 func NewForecaster(source Source) *Forecaster { return &Forecaster{source: source} }
-
-// nodeDrain holds the Pods that the drain of a Node evicts, and those for which it only waits.
-type nodeDrain struct{ evicted, awaited []*corev1.Pod }
 
 // Report foresees at least one closing. After an error, the report still has the Nodes that need no choice.
 func (f *Forecaster) Report(ctx context.Context, plans []Plan) Report {
@@ -105,7 +107,7 @@ func (f *Forecaster) Report(ctx context.Context, plans []Plan) Report {
 
 	slices.SortFunc(report.Findings, compareFindings)
 	slices.SortFunc(report.Nodes, func(a, b Node) int { return cmp.Or(a.DrainTime.Compare(b.DrainTime), cmp.Compare(a.Name, b.Name)) })
-	if err != nil {
+	if err := cmp.Or(err, f.volumesDenied); err != nil {
 		report.NotChecked = err.Error()
 	}
 	return report
@@ -173,26 +175,45 @@ func (f *Forecaster) choose(ctx context.Context, plan Plan) ([]*clusterv1.Machin
 	return decide.Foresee(plan.pool, plan.machines, nodes, work, plan.countsEarly)[:plan.surplus], nil
 }
 
-func (f *Forecaster) countWork(ctx context.Context, plan Plan, machine *clusterv1.Machine) (work decide.Work, _ error) {
+func (f *Forecaster) countWork(ctx context.Context, plan Plan, machine *clusterv1.Machine) (decide.Work, error) {
 	pods, err := f.drainOf(ctx, plan, machine)
 	budgets, budgetsErr := f.readBudgets(ctx)
-	for _, pod := range slices.Concat(pods.evicted, pods.awaited) {
-		work.Pods++
-		work.Worst = max(work.Worst, eviction.EffectOn(pod, budgets.of(pod)))
-	}
-	return work, cmp.Or(err, budgetsErr)
+	judge, volumesErr := f.judgeFor(ctx, plan, pods)
+
+	work := slices.Concat(pods.Evicted, pods.Awaited)
+	judge.Budgets = budgets.ofAny(work...)
+	return decide.Work{Pods: int32(len(work)), Effects: judge.Tally(work, pods.Skipped)}, cmp.Or(err, budgetsErr, volumesErr)
 }
 
-func (f *Forecaster) drainOf(ctx context.Context, plan Plan, machine *clusterv1.Machine) (nodeDrain, error) {
-	return f.drains.Get(machine.Name, func() (found nodeDrain, err error) {
+// judgeFor returns a Judge without budgets. It lists the PersistentVolumes only if the Pods need them.
+func (f *Forecaster) judgeFor(ctx context.Context, plan Plan, pods closing.Foreseen) (judge eviction.Judge, err error) {
+	judge.Now = plan.Drain
+	if !slices.ContainsFunc(slices.Concat(pods.Evicted, pods.Awaited, pods.Skipped), eviction.NeedsVolumes) {
+		return judge, nil
+	}
+
+	judge.Volumes, err = f.volumes.Get(struct{}{}, func() (eviction.Volumes, error) {
+		list := &corev1.PersistentVolumeList{}
+		err := f.list(ctx, list)
+		if apierrors.IsForbidden(err) {
+			f.volumesDenied = err
+			return eviction.Volumes{}, nil
+		}
+		return eviction.VolumesByClaim(list.Items), err
+	})
+	return judge, err
+}
+
+func (f *Forecaster) drainOf(ctx context.Context, plan Plan, machine *clusterv1.Machine) (closing.Foreseen, error) {
+	return f.drains.Get(machine.Name, func() (closing.Foreseen, error) {
 		if !hasRunningNode(*machine) {
-			return found, nil
+			return closing.Foreseen{}, nil
 		}
 
 		pods, err := f.source.PodsOn(machine.Status.NodeRef.Name)
-		if err == nil {
-			found.evicted, found.awaited, err = f.reads.Foresee(ctx, f.source.Management, f.source.Workload, plan.Cluster, machine, pods)
+		if err != nil {
+			return closing.Foreseen{}, err
 		}
-		return found, err
+		return f.reads.Foresee(ctx, f.source.Management, f.source.Workload, plan.Cluster, machine, pods)
 	})
 }

@@ -30,18 +30,30 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// judgeNode returns a verdict for each Pod that the drain of a Machine does not skip. It has no effect if the Pod loses nothing.
+// judgeNode returns a verdict for each Pod whose data is on the host of a Machine, and for each Pod that its drain does not
+// skip. It has no effect if the Pod loses nothing.
 func (f *Forecaster) judgeNode(ctx context.Context, plan Plan, machine *clusterv1.Machine) (verdicts []verdict, _ error) {
 	pods, err := f.drainOf(ctx, plan, machine)
-	if err != nil || closing.SkipsOf(machine).Pods {
+	if err != nil {
+		return nil, err
+	}
+	judge, err := f.judgeFor(ctx, plan, pods)
+	if err != nil {
 		return nil, err
 	}
 
-	for _, pod := range pods.awaited {
+	for _, pod := range lists.Filter(slices.Concat(pods.Evicted, pods.Awaited, pods.Skipped), judge.Volumes.HaveDataOnHost) {
+		verdicts = append(verdicts, verdict{LosesData, pod, "a PersistentVolume is deleted with the host, and the Pod stays Pending without it", moveData})
+	}
+	if closing.SkipsOf(machine).Pods {
+		return verdicts, nil
+	}
+
+	for _, pod := range pods.Awaited {
 		verdicts = append(verdicts, verdict{Blocks, pod, "the drain waits until the work ends or the drain times out", stopWaiting})
 	}
 
-	for _, pod := range pods.evicted {
+	for _, pod := range pods.Evicted {
 		blocked, blocks, err := f.judgeBudgets(ctx, plan, pod)
 		if err != nil {
 			return verdicts, err
@@ -57,15 +69,15 @@ func (f *Forecaster) judgeNode(ctx context.Context, plan Plan, machine *clusterv
 		if blocks {
 			verdicts = append(verdicts, blocked)
 		}
-		if !blocks && !keepsVolumes {
-			verdicts = append(verdicts, judgeLoss(pod))
+		if loss := judge.LossOf(pod); !blocks && !keepsVolumes && loss != eviction.DataOnHost {
+			verdicts = append(verdicts, describeLoss(pod, loss))
 		}
 	}
 	return verdicts, nil
 }
 
-func judgeLoss(pod *corev1.Pod) verdict {
-	loss, kind := eviction.LossOf(pod), workloadOf(pod).kind
+func describeLoss(pod *corev1.Pod, loss eviction.LossCause) verdict {
+	kind := workloadOf(pod).kind
 	switch {
 	case loss == eviction.NoLoss:
 		return verdict{pod: pod}

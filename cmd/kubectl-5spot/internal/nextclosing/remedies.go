@@ -33,7 +33,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
 )
 
-// remedy is a command for the workload cluster, and the sentence that introduces it.
+// remedy is a command for the workload cluster, and the sentence that introduces it. The command is empty if none helps.
 type remedy struct{ condition, command string }
 
 // fields is a JSON object.
@@ -85,6 +85,10 @@ func stopWaiting(pods []*corev1.Pod) remedy {
 		return remedy{"To let them stop with their host instead", label(pods, clusterv1.PodDrainLabel+"=skip")}
 	}
 	return remedy{"To evict them instead, which loses their work", label(pods, clusterv1.PodDrainLabel+"-")}
+}
+
+func moveData([]*corev1.Pod) remedy {
+	return remedy{condition: "Move the data to a network volume, or to a Node that no schedule removes"}
 }
 
 func markSafeToEvict(pods []*corev1.Pod) remedy {

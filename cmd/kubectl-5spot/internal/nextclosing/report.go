@@ -66,6 +66,7 @@ type FindingKind string
 
 // The effects of a closing.
 const (
+	LosesData    FindingKind = "LosesData"
 	Blocks       FindingKind = "Blocks"
 	KeepsVolumes FindingKind = "KeepsVolumes"
 	PreventsWake FindingKind = "PreventsWake"
@@ -73,7 +74,7 @@ const (
 )
 
 // effects is the order in which findings are shown.
-var effects = []FindingKind{Blocks, KeepsVolumes, PreventsWake, LosesWork}
+var effects = []FindingKind{LosesData, Blocks, KeepsVolumes, PreventsWake, LosesWork}
 
 // Finding is one effect of a closing on one workload.
 type Finding struct {
@@ -84,7 +85,7 @@ type Finding struct {
 	// Pods holds NAMESPACE/NAME.
 	Pods  []string `json:"pods"`
 	Cause string   `json:"cause"`
-	// Remedy says when to run Command in the workload cluster.
+	// Remedy says when to run Command in the workload cluster. If Command is empty, it says what to do instead.
 	Remedy  string `json:"remedy"`
 	Command string `json:"command"`
 }

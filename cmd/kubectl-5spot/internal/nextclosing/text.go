@@ -32,7 +32,9 @@ import (
 // maxLines limits the lines about Nodes, and maxFindings those about workloads. The structured output has all of them.
 const maxLines, maxFindings = 3, 10
 
-var effectLabels = map[FindingKind]string{Blocks: "Blocks the drain", KeepsVolumes: "Keeps volumes attached", PreventsWake: "Prevents the wake", LosesWork: "Loses work"}
+var effectLabels = map[FindingKind]string{
+	LosesData: "Loses data", Blocks: "Blocks the drain", KeepsVolumes: "Keeps volumes attached", PreventsWake: "Prevents the wake", LosesWork: "Loses work",
+}
 
 // Text returns a heading and its lines. If there is no finding, the heading usually says everything. Each string is one printable line.
 func (r Report) Text() (heading string, lines []string) {
@@ -43,15 +45,23 @@ func (r Report) Text() (heading string, lines []string) {
 	}
 
 	for _, f := range r.Findings[:min(len(r.Findings), maxFindings)] {
-		lines = append(lines,
-			printable.Line(fmt.Sprintf("%s: %s (%s): %s.", effectLabels[f.Effect], f.Workload, describePods(f.Pods), f.Cause)),
-			"  "+f.Remedy+":",
-			"    "+printable.Line(f.Command))
+		lines = append(lines, f.describe()...)
 	}
 	if more := len(r.Findings) - maxFindings; more > 0 {
 		lines = append(lines, fmt.Sprintf("And %s. `kubectl 5spot explain -o json` has all of them.", status.Count(int32(more), "more finding")))
 	}
-	return printable.Line(heading + ", with the Pods of this moment:"), append(lines, printable.Line(r.describeRest()))
+	if rest := r.describeRest(); rest != "" {
+		lines = append(lines, printable.Line(rest))
+	}
+	return printable.Line(heading + ", with the Pods of this moment:"), lines
+}
+
+func (f Finding) describe() []string {
+	summary := printable.Line(fmt.Sprintf("%s: %s (%s): %s.", effectLabels[f.Effect], f.Workload, describePods(f.Pods), f.Cause))
+	if f.Command == "" {
+		return []string{summary, "  " + f.Remedy + "."}
+	}
+	return []string{summary, "  " + f.Remedy + ":", "    " + printable.Line(f.Command)}
 }
 
 // Print writes the text of each report after an empty line.
@@ -102,7 +112,7 @@ func describePods(pods []string) string {
 	return "Pods " + status.JoinTruncated(names)
 }
 
-// describeRest returns the last sentence, which is about the Pods without a finding.
+// describeRest returns the last line, which is about the Pods without a finding. It can be empty if there are findings.
 func (r Report) describeRest() string {
 	pods := status.Count(int32(r.HarmlessPods), "Pod")
 	switch {
@@ -112,9 +122,14 @@ func (r Report) describeRest() string {
 		return "No Pod was checked."
 	case len(r.Findings) == 0:
 		return "That evicts " + pods + ", and nothing blocks or loses work."
-	case r.HarmlessPods == 0:
-		return "Run the commands in the workload cluster."
-	default:
-		return "Also evicted, without a loss: " + pods + ". Run the commands in the workload cluster."
 	}
+
+	var sentences []string
+	if r.HarmlessPods > 0 {
+		sentences = append(sentences, "Also evicted, without a loss: "+pods+".")
+	}
+	if slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Command != "" }) {
+		sentences = append(sentences, "Run the commands in the workload cluster.")
+	}
+	return strings.Join(sentences, " ")
 }

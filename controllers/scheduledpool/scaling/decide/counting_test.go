@@ -30,14 +30,14 @@ import (
 // count is the answer for one Node.
 type count struct {
 	pods    int32
-	effect  eviction.Effect
+	effects eviction.Tally
 	problem string
 }
 
 func reportCounts(f *Fixture, counts ...count) {
 	for i, c := range counts {
 		state := shutdown.PoolRecordOf(&f.Machines[i])
-		state.Effect, state.Problem = c.effect, c.problem
+		state.Effect, state.Effects, state.Problem = c.effects.Worst(), c.effects, c.problem
 		if c.problem == "" {
 			state.Pods = &c.pods
 		}
@@ -54,7 +54,14 @@ func countingPool(g Gomega) *Fixture {
 }
 
 func TestManagerDrainsTheNodeWhoseDrainCostsTheLeast(t *testing.T) {
-	database, job := count{pods: 1, effect: eviction.Blocked}, count{pods: 2, effect: eviction.LosesWork}
+	database, job := count{pods: 1, effects: eviction.Tally{Blocked: 1}}, count{pods: 2, effects: eviction.Tally{LosesWork: 1}}
+	wiki := count{pods: 1, effects: eviction.Tally{LosesData: 1}}
+	// A storage operator gives each Node a Pod with a budget.
+	besideOperator := func(c count) count {
+		c.pods++
+		c.effects.Blocked++
+		return c
+	}
 	unknown := count{problem: "unreachable"}
 	for name, row := range map[string]struct {
 		counts   []count
@@ -64,6 +71,9 @@ func TestManagerDrainsTheNodeWhoseDrainCostsTheLeast(t *testing.T) {
 		"the fewest Pods":                  {[]count{{pods: 2}, {pods: 1}, {}}, nil, "c:Draining"},
 		"many Pods that lose nothing":      {[]count{database, job, {pods: 30}}, nil, "c:Draining"},
 		"lost work rather than a budget":   {[]count{database, job, database}, nil, "b:Draining"},
+		"a budget rather than data":        {[]count{wiki, wiki, besideOperator(database)}, nil, "c:Draining"},
+		"the fewest blocked Pods":          {[]count{besideOperator(database), besideOperator(job), besideOperator(database)}, nil, "b:Draining"},
+		"then the least lost work":         {[]count{besideOperator(database), besideOperator(job), besideOperator(count{pods: 30})}, nil, "c:Draining"},
 		"a cordon, whatever the Node runs": {[]count{{}, database, {}}, []string{"b"}, "b:Draining"},
 		"a cordon without a count":         {[]count{{}, unknown, {}}, []string{"b"}, "b:Draining"},
 		"a counted Node":                   {[]count{unknown, unknown, job}, nil, "c:Draining"},

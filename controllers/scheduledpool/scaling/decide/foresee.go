@@ -30,8 +30,8 @@ import (
 
 // Work describes the Pods on a Node, as the stage Counting does.
 type Work struct {
-	Pods  int32
-	Worst eviction.Effect
+	Pods    int32
+	Effects eviction.Tally
 }
 
 // Foresee returns the Machines of a pool in the order in which its next closing would remove them. nodes and work are
@@ -47,10 +47,12 @@ func Foresee(p pool.Pool, machines []clusterv1.Machine, nodes map[string]*corev1
 		m := &members[i]
 		name := m.Machine.Status.NodeRef.Name
 		m.Protected = shutdown.IsProtected(nodes[name])
-		m.Pods, m.Effect = new(int32(0)), eviction.Harmless
+
+		var found Work
 		if counts {
-			m.Pods, m.Effect = new(work[name].Pods), work[name].Worst
+			found = work[name]
 		}
+		m.Pods, m.Effect, m.Effects = &found.Pods, found.Effects.Worst(), found.Effects
 	}
 
 	o.sortByRank(members, forRemoval)

@@ -87,6 +87,7 @@ const (
 	unusable
 	counted
 	uncounted
+	holdsData
 	protected
 )
 
@@ -100,7 +101,8 @@ const (
 )
 
 // rank returns the place of the Machine in the order of removal. The lowest rank goes first.
-// The cases are in that order, except for the last three: counted Machines precede uncounted and then protected ones.
+// The cases are in that order, except for the last four. Counted Machines precede uncounted ones. These precede a Node
+// that is known to have a Pod's data, because no loss is worse. Protected Machines go last.
 // An unusable Machine has no Node, or one that is unhealthy or has a startup taint. A counted Machine has a known number of Pods.
 func (m Member) rank(why purpose) rank {
 	switch {
@@ -124,15 +126,17 @@ func (m Member) rank(why purpose) rank {
 		return protected
 	case m.Pods == nil && !m.needsNoCount:
 		return uncounted
+	case m.effect() == eviction.LosesData:
+		return holdsData
 	default:
 		return counted
 	}
 }
 
 // sortByRank puts the Machine to remove first at the front. Within a rank, it prefers the earliest grace period, the most
-// notices, the earliest announced drain, a cordon, the mildest effect of a drain, the fewest Pods, and then the pool's
-// deletion.order. A cordon has no rank of its own, because the Node would then be chosen before it is known whether it is
-// protected from a scale-down.
+// notices, the earliest announced drain, a cordon, the mildest effect of a drain, the fewest Pods with that effect, the
+// fewest Pods, and then the pool's deletion.order. A cordon has no rank of its own, because the Node would then be chosen
+// before it is known whether it is protected from a scale-down.
 func (o *Observed) sortByRank(members []Member, why purpose) {
 	o.readNodes(members)
 
@@ -145,6 +149,7 @@ func (o *Observed) sortByRank(members []Member, why purpose) {
 			cmp.Compare(len(b.Notices), len(a.Notices)), // More notices come first.
 			a.Drain.Compare(b.Drain),
 			cmp.Compare(a.effect(), b.effect()),
+			a.effects().Compare(b.effects()),
 			cmp.Compare(a.worth(), b.worth()),
 			o.compareByDeletionOrder(a.Machine, b.Machine),
 		)
@@ -198,6 +203,14 @@ func (m Member) effect() eviction.Effect {
 	default:
 		return m.Effect
 	}
+}
+
+// effects orders the Nodes that have the same [Member.effect].
+func (m Member) effects() eviction.Tally {
+	if m.isCordoned || m.Pods == nil {
+		return eviction.Tally{}
+	}
+	return m.Effects
 }
 
 // worth orders the Nodes of one rank by their Pods. A cordoned Node is worth less than an empty one.
