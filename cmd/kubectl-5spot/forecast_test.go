@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -228,6 +229,20 @@ func TestForecastContinuesIfItMayNotListVolumes(t *testing.T) {
 	workload.Unreadable = "persistentvolumes"
 	out, _, err := plugin.ExecuteLine(t, "explain desk")
 	NewWithT(t).Expect(out, err).To(MatchRegexp(`Loses work: Job shop/sum(?s:.*)could not be checked: .*persistentvolumes`))
+}
+
+func TestForecastDeadlineIncludesTheWaitOfAPoolThatChooses(t *testing.T) {
+	for outside, want := range map[int32]time.Duration{0: 11 * time.Minute, 1: 16 * time.Minute} {
+		g, lab := NewWithT(t), newClosingLab()
+		lab.pool.Spec.Outside.Replicas = &outside
+		lab.logIn(t)
+
+		out, _, err := plugin.ExecuteLine(t, "explain sp/web -o jsonpath={.nextClosing[0].nodes[0]}")
+		g.Expect(err).NotTo(HaveOccurred())
+		var node struct{ DrainTime, DeletedBy time.Time }
+		g.Expect(json.Unmarshal([]byte(out), &node)).To(Succeed())
+		g.Expect(node.DeletedBy.Sub(node.DrainTime)).To(Equal(want))
+	}
 }
 
 func TestStopForeseesItsClosingOnlyInADryRun(t *testing.T) {

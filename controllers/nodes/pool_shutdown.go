@@ -115,6 +115,7 @@ func (r *Reconciler) storeShutdown(ctx context.Context, in decide.Input, result 
 	state.Effect = result.Effects.Worst()
 	state.Effects = result.Effects
 	state.Problem = result.Message
+	state.IsUnreachable = result.Outcome == workload.Unreachable && state.Stage == shutdown.Counting
 	state.Protected = result.Protected && state.Stage == shutdown.Counting
 
 	desired := &metav1.ObjectMeta{Annotations: maps.Clone(machine.Annotations)}

@@ -17,18 +17,25 @@ limitations under the License.
 package nodes
 
 import (
+	"context"
+	"syscall"
 	"testing"
 
 	. "github.com/onsi/gomega"
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	v1alpha1 "github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/taints"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
 // undeclared is a pool that declares no taints.
@@ -133,5 +140,25 @@ func TestHasShutdownStepOnlyWhileAVolumeKeepsPodsThatOutlastedTheDrain(t *testin
 		row.state.Stage = shutdown.Removing
 		row.state.SetOn(&machine.ObjectMeta)
 		NewWithT(t).Expect(new(Reconciler).hasShutdownStep(machine)).To(Equal(row.want), name)
+	}
+}
+
+func TestFailedCountReportsWhetherTheWholeClusterIsUnreachable(t *testing.T) {
+	for answer, isUnreachable := range map[error]bool{syscall.ECONNREFUSED: true, apierrors.NewBadRequest("rejected"): false} {
+		o := newOwned(t, undeclared, podOn("a", "build"))
+		workloadtest.Connect(&o.Nodes.Nodes, client.ObjectKeyFromObject(o.cluster), interceptor.NewClient(o.remote.(client.WithWatch), interceptor.Funcs{
+			List: func(ctx context.Context, c client.WithWatch, list client.ObjectList, options ...client.ListOption) error {
+				if _, isPods := list.(*corev1.PodList); isPods {
+					return answer
+				}
+				return c.List(ctx, list, options...)
+			},
+		}))
+		o.edit(o.machine, func() { shutdown.PoolRecord{Stage: shutdown.Counting}.SetOn(&o.machine.ObjectMeta) })
+
+		_, err := o.Reconcile(t.Context(), ctrl.Request{NamespacedName: client.ObjectKeyFromObject(o.machine)})
+		o.g.Expect(err).To(MatchError(answer))
+		o.g.Expect(o.Client.Get(t.Context(), client.ObjectKeyFromObject(o.machine), o.machine)).To(Succeed())
+		o.g.Expect(shutdown.PoolRecordOf(o.machine)).To(And(HaveField("Problem", Not(BeEmpty())), HaveField("IsUnreachable", isUnreachable)))
 	}
 }

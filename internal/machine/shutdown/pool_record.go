@@ -64,6 +64,8 @@ type PoolRecord struct {
 	Effects eviction.Tally  `json:"effects,omitzero"`
 	// Problem explains why the Node could not be checked or updated.
 	Problem string `json:"problem,omitempty"`
+	// IsUnreachable is true if the Problem is that of the whole workload cluster. It is set in the stage Counting.
+	IsUnreachable bool `json:"unreachable,omitempty"`
 }
 
 // PoolRecordOf reads the annotation of a Machine. An invalid value counts as Reopening, so that no taint is left

@@ -17,6 +17,8 @@ limitations under the License.
 package shutdown
 
 import (
+	"time"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
@@ -45,6 +47,10 @@ const (
 	// Reopening means that a pool keeps the Machine after all. First the taints are removed, and then the record.
 	Reopening Stage = "Reopening"
 )
+
+// TimeToCount is how long a pool waits for the counts of the stage Counting before it chooses without them. No Node can be
+// drained while its Cluster is unreachable, so this wait rarely delays a removal.
+const TimeToCount = 5 * time.Minute
 
 // StageOf returns the stage that is stored on a Machine. A ScheduledMachine stores only the starts of the grace period and of
 // the drain, so its Machine counts as Running during a notice, and as in the GracePeriod while it waits for an idle Node.

@@ -21,8 +21,8 @@ const (
 	// SettlingReason: the schedules have changed, and the new size waits for the settling time. The message
 	// gives the size, the time and the cause, and is also emitted as an Event.
 	SettlingReason = "Settling"
-	// GracePeriodReason: the pool is larger than its scheduled size, and gracefulShutdownTimeout has not
-	// expired yet.
+	// GracePeriodReason: the pool is larger than its scheduled size. Either gracefulShutdownTimeout has not
+	// expired yet, or the manager is choosing or draining the surplus Nodes.
 	GracePeriodReason = "GracePeriod"
 	// ReplicasPinnedReason: the Cluster's topology, a GitOps tool or an external autoscaler sets the size of
 	// the pool, so the schedule is not applied. The message names the remedies, such as the admission policy for takeOver.

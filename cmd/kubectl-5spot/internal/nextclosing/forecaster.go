@@ -115,14 +115,17 @@ func (f *Forecaster) Report(ctx context.Context, plans []Plan) Report {
 
 // describe returns the times of a Machine's removal. node may be nil.
 func (p Plan) describe(machine *clusterv1.Machine, node *corev1.Node) Node {
-	start := p.Drain
+	start, latestStart := p.Drain, p.Drain.Add(p.longestChoice)
 	if started := shutdown.DrainOf(machine).Started; !started.IsZero() && started.Before(start) {
 		start = started.In(start.Location())
+		latestStart = start
 	}
 
-	start = start.Truncate(time.Second)
 	mayHaveVolumes := node == nil || len(node.Status.VolumesAttached) > 0
-	return Node{Name: machine.Status.NodeRef.Name, Machine: machine.Name, DrainTime: start, DeletedBy: p.timeoutsOf(machine).LatestEnd(start, mayHaveVolumes)}
+	return Node{
+		Name: machine.Status.NodeRef.Name, Machine: machine.Name, DrainTime: start.Truncate(time.Second),
+		DeletedBy: p.timeoutsOf(machine).LatestEnd(latestStart.Truncate(time.Second), mayHaveVolumes),
+	}
 }
 
 func (f *Forecaster) readNodes(ctx context.Context) (map[string]*corev1.Node, error) {

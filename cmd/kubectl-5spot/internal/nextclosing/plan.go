@@ -24,6 +24,7 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/annotations"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -43,7 +44,7 @@ type Plan struct {
 	Cluster *clusterv1.Cluster
 	// Owner is the kind and the name of the ScheduledMachine or the pool.
 	Owner string
-	// Drain is the time at which the drain starts at the latest, in the time zone of the schedule. Reopens is zero if the
+	// Drain is the time at which the drain is due at the latest, in the time zone of the schedule. Reopens is zero if the
 	// Nodes are not known to return.
 	Drain, Reopens time.Time
 
@@ -54,6 +55,8 @@ type Plan struct {
 	// pool and countsEarly are needed to choose among the candidates.
 	pool        pool.Pool
 	countsEarly bool
+	// longestChoice is the time by which that choice can delay the drain.
+	longestChoice time.Duration
 }
 
 // OfHost returns the next closing of a ScheduledMachine. It returns false if its Machine has no Node, or stays.
@@ -108,6 +111,9 @@ func OfPool(p pool.Pool, cluster *clusterv1.Cluster, machines []clusterv1.Machin
 		Cluster: cluster, Owner: p.String(), Drain: shrunk.Time().In(d.Target.Sources[0].Plan().Zone()),
 		machines: machines, surplus: int(scaledown.CountRemaining(machines) - remaining), timeoutsOf: limit.Policy().TimeoutsOf,
 		pool: p, countsEarly: slices.ContainsFunc(d.Target.Sources, choosesEarly),
+	}
+	if remaining > 0 {
+		plan.longestChoice = decide.LongestChoice(p)
 	}
 	if grown, found := findDecision(shrunk, func(then sizing.Decision) bool { return replicasOf(then) > remaining }); found {
 		plan.Reopens = grown.Time()

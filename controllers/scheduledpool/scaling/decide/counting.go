@@ -22,20 +22,19 @@ import (
 	"time"
 
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/cluster-api/util/annotations"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 )
-
-// countPatience is how long a drain waits for the counts of a Cluster that neither answers nor fails.
-const countPatience = 15 * time.Second
 
 // ranksByPods reports whether the place of a Machine depends on what runs on its Node.
 func (m Member) ranksByPods() bool { return m.rank(forTaints) >= counted }
 
 func (m Member) isUncounted() bool { return m.rank(forTaints) == uncounted }
 
-func (m Member) awaitsCount() bool { return m.isUncounted() && m.Problem == "" }
+// awaitsCount includes a count that has failed, because it is repeated. The Node of a paused Machine is never counted.
+func (m Member) awaitsCount() bool { return m.isUncounted() && !annotations.HasPaused(m.Machine) }
 
 // countRequest returns the stage that asks for the Pods on the Node.
 func (m Member) countRequest(now time.Time) shutdown.PoolRecord {
@@ -48,18 +47,36 @@ func podsDecide(members []Member, surplus int) bool {
 	return keepsSome && members[surplus-1].ranksByPods()
 }
 
-// needsCounting reports whether the choice for a taint waits for counts. A Machine that cannot be counted is taken for
-// the busiest, so it delays the choice only if no other one has been counted.
-func needsCounting(members []Member, surplus int) bool {
-	knowsAny := slices.ContainsFunc(members, func(m Member) bool { return !m.isUncounted() })
-	return podsDecide(members, surplus) && (!knowsAny || slices.ContainsFunc(members, Member.awaitsCount))
+// countWait is the wait of a choice for the counts of Pods. The zero value means that the choice can be made.
+type countWait struct {
+	isRunning bool
+	// deadline is the time at which the wait may end without a further count, or zero.
+	deadline time.Time
 }
 
-// countDeadline returns the time until which the choice for a drain waits for counts, or zero if it does not wait. An
-// explicit deletion.order needs no count.
-func (o *Observed) countDeadline(members []Member, surplus int) time.Time {
-	if o.hasDeletionOrder() || !podsDecide(members, surplus) || !slices.ContainsFunc(members, Member.awaitsCount) {
-		return time.Time{}
+// waitBeforeTaints returns the wait of the choice for a notice or a closing taint. It has no deadline while the Cluster is
+// unreachable, or no count has succeeded. Otherwise, the first count after an outage would decide alone.
+func (o *Observed) waitBeforeTaints(members []Member, surplus int) countWait {
+	knowsAny := slices.ContainsFunc(members, func(m Member) bool { return !m.isUncounted() })
+	isUnanswered := func(m Member) bool { return m.awaitsCount() && (m.Problem == "" || m.IsUnreachable) }
+	if podsDecide(members, surplus) && (!knowsAny || slices.ContainsFunc(members, isUnanswered)) {
+		return countWait{isRunning: true}
+	}
+	return o.limitedWait(members, surplus)
+}
+
+// waitBeforeDrain returns the wait of the choice for a drain. An explicit deletion.order needs no count.
+func (o *Observed) waitBeforeDrain(members []Member, surplus int) countWait {
+	if o.hasDeletionOrder() {
+		return countWait{}
+	}
+	return o.limitedWait(members, surplus)
+}
+
+// limitedWait waits for the missing counts until [shutdown.TimeToCount] has passed since the first request.
+func (o *Observed) limitedWait(members []Member, surplus int) countWait {
+	if !podsDecide(members, surplus) || !slices.ContainsFunc(members, Member.awaitsCount) {
+		return countWait{}
 	}
 
 	var asked time.Time
@@ -67,11 +84,11 @@ func (o *Observed) countDeadline(members []Member, surplus int) time.Time {
 		asked = instants.Earliest(asked, m.Asked)
 	}
 
-	asked = cmp.Or(asked, o.Now)
-	if o.Now.Sub(asked).Abs() >= countPatience { // Setting the clock back must not extend the wait.
-		return time.Time{}
+	asked = cmp.Or(asked, o.Now.Truncate(time.Second))
+	if o.Now.Sub(asked).Abs() >= shutdown.TimeToCount { // Setting the clock back must not extend the wait.
+		return countWait{}
 	}
-	return asked.Add(countPatience)
+	return countWait{isRunning: true, deadline: asked.Add(shutdown.TimeToCount)}
 }
 
 func (o *Observed) hasDeletionOrder() bool {

@@ -21,7 +21,9 @@ import (
 	"time"
 
 	. "github.com/onsi/gomega"
+	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	. "github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/testdata/fixtures"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/eviction"
@@ -29,15 +31,19 @@ import (
 
 // count is the answer for one Node.
 type count struct {
-	pods    int32
-	effects eviction.Tally
-	problem string
+	pods          int32
+	effects       eviction.Tally
+	problem       string
+	isUnreachable bool
 }
+
+var unknown = count{problem: "unreachable", isUnreachable: true}
 
 func reportCounts(f *Fixture, counts ...count) {
 	for i, c := range counts {
 		state := shutdown.PoolRecordOf(&f.Machines[i])
 		state.Effect, state.Effects, state.Problem = c.effects.Worst(), c.effects, c.problem
+		state.IsUnreachable = c.isUnreachable
 		if c.problem == "" {
 			state.Pods = &c.pods
 		}
@@ -62,7 +68,6 @@ func TestManagerDrainsTheNodeWhoseDrainCostsTheLeast(t *testing.T) {
 		c.effects.Blocked++
 		return c
 	}
-	unknown := count{problem: "unreachable"}
 	for name, row := range map[string]struct {
 		counts   []count
 		cordoned []string
@@ -76,8 +81,6 @@ func TestManagerDrainsTheNodeWhoseDrainCostsTheLeast(t *testing.T) {
 		"then the least lost work":         {[]count{besideOperator(database), besideOperator(job), besideOperator(count{pods: 30})}, nil, "c:Draining"},
 		"a cordon, whatever the Node runs": {[]count{{}, database, {}}, []string{"b"}, "b:Draining"},
 		"a cordon without a count":         {[]count{{}, unknown, {}}, []string{"b"}, "b:Draining"},
-		"a counted Node":                   {[]count{unknown, unknown, job}, nil, "c:Draining"},
-		"any Node if no count succeeds":    {[]count{unknown, unknown, unknown}, nil, "a:Draining"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g := NewWithT(t)
@@ -89,15 +92,76 @@ func TestManagerDrainsTheNodeWhoseDrainCostsTheLeast(t *testing.T) {
 	}
 }
 
-func TestManagerWaitsOnlySecondsForTheCountsBeforeADrain(t *testing.T) {
+func TestManagerWaitsFiveMinutesForMissingAndFailedCounts(t *testing.T) {
+	job, wiki := count{pods: 2, effects: eviction.Tally{LosesWork: 1}}, count{pods: 1, effects: eviction.Tally{LosesData: 1}}
+	for name, row := range map[string]struct {
+		counts []count
+		want   string
+	}{
+		"one count is missing":          {[]count{{pods: 9}, {pods: 1}}, "3 a:Reopening b:Draining c:Reopening"},
+		"only a Job is counted":         {[]count{unknown, {problem: "rejected"}, job}, "3 a:Reopening b:Reopening c:Draining"},
+		"only data is counted":          {[]count{wiki, unknown, unknown}, "3 a:Reopening b:Draining c:Reopening"},
+		"the Cluster stays unreachable": {[]count{unknown, unknown, unknown}, "3 a:Draining b:Reopening c:Reopening"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			g := NewWithT(t)
+			f := countingPool(g)
+			reportCounts(f, row.counts...)
+			f.Now = Noon.Add(5*time.Minute - time.Second)
+			g.Expect(f.Settle()).To(Equal("3 a:Counting b:Counting c:Counting"))
+
+			f.Now = f.Step().CountDeadline
+			g.Expect(f.Now).To(Equal(Noon.Add(5 * time.Minute)))
+			g.Expect(f.Settle()).To(Equal(row.want))
+		})
+	}
+}
+
+func TestManagerReportsAnOutageAndChoosesAfterIt(t *testing.T) {
 	g := NewWithT(t)
 	f := countingPool(g)
+	reportCounts(f, unknown, unknown, unknown)
+	f.Now = Noon.Add(40 * time.Second)
+	g.Expect(f.Step().Condition.Message).To(And(
+		ContainSubstring("waits until "+Noon.Add(5*time.Minute).Format(time.RFC3339)), HaveSuffix("The Node of Machine a cannot be checked: unreachable")))
+
+	reportCounts(f, count{pods: 1})
+	g.Expect(f.Settle()).To(Equal("3 a:Counting b:Counting c:Counting"))
+	reportCounts(f, count{pods: 1}, count{pods: 2}, count{})
+	g.Expect(f.Settle()).To(Equal("3 a:Reopening b:Reopening c:Draining"))
+}
+
+func TestManagerDoesNotWaitForTheCountOfAPausedMachine(t *testing.T) {
+	g := NewWithT(t)
+	f := countingPool(g)
+	f.Machines[2].Annotations[clusterv1.PausedAnnotation] = ""
 	reportCounts(f, count{pods: 9}, count{pods: 1})
-	f.Now = Noon.Add(14 * time.Second)
-	g.Expect(f.Settle()).NotTo(ContainSubstring("Draining"))
-	f.Now = f.Step().CountDeadline
-	g.Expect(f.Now).To(Equal(Noon.Add(15 * time.Second)))
 	g.Expect(f.Settle()).To(Equal("3 a:Reopening b:Draining c:Reopening"))
+}
+
+func TestIdleShutdownDoesNotChooseByTheFirstCountAfterALongOutage(t *testing.T) {
+	g, f := NewWithT(t), ClosingPool(2)
+	f.Settle()
+	f.Now = Noon.Add(30 * time.Minute)
+	reportCounts(f, count{pods: 9}, unknown, unknown)
+	g.Expect(f.Settle()).To(Equal("3 a:Counting b:Counting c:Counting"))
+
+	reportCounts(f, count{pods: 9}, count{pods: 1}, count{pods: 9})
+	g.Expect(f.Settle()).To(Equal("3 a:Reopening b:Closing c:Reopening"))
+}
+
+func TestNoticeWaitsFiveMinutesForARejectedCount(t *testing.T) {
+	g, f := NewWithT(t), OpenPool("a", "b", "c")
+	step := func() decide.Step { return decide.Next(WithRemovals(f, f.MD, 2), f.Now) }
+	for i := range f.Machines {
+		step().Shutdowns["a"].SetOn(&f.Machines[i].ObjectMeta)
+	}
+	reportCounts(f, count{pods: 9}, count{pods: 1}, count{problem: "rejected"})
+	g.Expect(step().Shutdowns).To(HaveEach(HaveField("Stage", shutdown.Counting)))
+	g.Expect(step().CountDeadline).To(Equal(f.Now.Add(5 * time.Minute)))
+
+	f.Now = step().CountDeadline
+	g.Expect(step().Shutdowns).To(And(HaveLen(1), HaveKeyWithValue("b", HaveField("Stage", shutdown.Notified))))
 }
 
 func TestManagerKeepsItsChoiceDuringABlockedDrain(t *testing.T) {

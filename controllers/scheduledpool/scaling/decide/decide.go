@@ -47,7 +47,7 @@ type Step struct {
 	NewDrains []string
 	// NoticeExpiry is the time at which a notice that outlasts an obstacle ends, or zero.
 	NoticeExpiry time.Time
-	// CountDeadline is the time at which the Machines to drain are chosen without the missing counts of their Pods, or zero.
+	// CountDeadline is the time at which the surplus Machines are chosen without the missing counts of their Pods, or zero.
 	CountDeadline time.Time
 	// Condition is the desired ReplicasScheduled condition, or nil to remove it.
 	Condition *metav1.Condition

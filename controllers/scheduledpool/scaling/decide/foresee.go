@@ -18,6 +18,7 @@ package decide
 
 import (
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -32,6 +33,15 @@ import (
 type Work struct {
 	Pods    int32
 	Effects eviction.Tally
+}
+
+// LongestChoice returns how long a pool that keeps some Machines can wait for counts before it starts its drains.
+func LongestChoice(p pool.Pool) time.Duration {
+	o := &Observed{Pool: p}
+	if p.IsMachinePool() || o.hasDeletionOrder() {
+		return 0
+	}
+	return shutdown.TimeToCount
 }
 
 // Foresee returns the Machines of a pool in the order in which its next closing would remove them. nodes and work are

@@ -49,7 +49,10 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 	members := o.membersInGracePeriod(d.GraceStarts())
 	obstacle := o.whyIdleMachinesStay(d, members)
 	idle := o.planSurplus(d, members, obstacle == "")
-	d.Shutdowns, d.NewDrains, d.CountDeadline = idle.shutdowns, idle.newDrains, idle.countDeadline
+	d.Shutdowns, d.NewDrains, d.CountDeadline = idle.shutdowns, idle.newDrains, idle.countWait.deadline
+	if d.IsDraining() && idle.countWait.isRunning {
+		d.Condition.Message = o.DescribeTarget() + ". " + describeCountWait(d.CountDeadline, len(idle.draining) > 0)
+	}
 	if d.IsDraining() && len(idle.draining) > 0 {
 		d.Condition.Message += " (" + status.JoinTruncated(idle.draining) + ")"
 	}
@@ -68,6 +71,15 @@ func (o *Observed) continueGracePeriod(d Step) Step {
 		d.Decision = d.WithoutIdleReplicas(idle.unmarked)
 	}
 	return d
+}
+
+// describeCountWait ends with the drains that have needed no count, if there are any, so that their names can follow.
+func describeCountWait(deadline time.Time, hasDrains bool) string {
+	text := "The manager waits until " + deadline.UTC().Format(time.RFC3339) + " for the Pods of each Node to be counted, and then chooses the surplus Nodes"
+	if hasDrains {
+		text += ". It is already draining some"
+	}
+	return text
 }
 
 // whyIdleMachinesStay explains why no idle or drained Machine can be removed now, or returns "".

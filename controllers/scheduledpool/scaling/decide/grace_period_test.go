@@ -200,6 +200,7 @@ func TestIdleShutdownTreatsAMachineThatCannotBeCountedAsBusy(t *testing.T) {
 		f.Settle()
 		cause(&f.Machines[2].ObjectMeta)
 		countPods(f, 0, 0)
+		f.Now = Noon.Add(shutdown.TimeToCount)
 		g.Expect(f.Step().Condition.Message).To(HaveSuffix("The Node of Machine c cannot be checked: " + problem))
 		countPods(f, 0, 0)
 		g.Expect(f.Settle()).To(Equal("1 a:Removing b:Removing c:Reopening"))

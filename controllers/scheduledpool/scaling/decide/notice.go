@@ -33,10 +33,12 @@ import (
 func (o *Observed) withNotices(d Step) Step {
 	isDraining := func(m Member) bool { return d.Shutdowns[m.Machine.Name].Stage == shutdown.Draining }
 	members := o.Members()
-	awaitsDrains := !d.CountDeadline.IsZero() || d.IsDraining() && !slices.ContainsFunc(members, isDraining)
+	awaitsDrains := d.IsDraining() && (!d.CountDeadline.IsZero() || !slices.ContainsFunc(members, isDraining))
 	keepsAll := d.KeepsNotices() || awaitsDrains
 	if !keepsAll {
-		d.Shutdowns = o.chooseNotified(d.Shutdowns, d.Removals)
+		var wait countWait
+		d.Shutdowns, wait = o.chooseNotified(d.Shutdowns, d.Removals)
+		d.CountDeadline = instants.Earliest(d.CountDeadline, wait.deadline)
 	}
 
 	for _, m := range members {
@@ -57,13 +59,14 @@ func withNotice(s shutdown.PoolRecord, drain time.Time, notices []string) shutdo
 	return s
 }
 
-// chooseNotified returns the planned stages with the notices of the removals added.
-func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, removals []sizing.ScaleDownNotice) map[string]shutdown.PoolRecord {
+// chooseNotified returns the planned stages with the notices of the removals added, or with the requests for the counts
+// for which that choice waits.
+func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, removals []sizing.ScaleDownNotice) (map[string]shutdown.PoolRecord, countWait) {
 	if o.Pool.IsMachinePool() { // The provider chooses the instances, unless all of them are removed.
 		removals = slices.DeleteFunc(slices.Clone(removals), func(r sizing.ScaleDownNotice) bool { return r.Remaining > 0 })
 	}
 	if len(removals) == 0 {
-		return planned
+		return planned, countWait{}
 	}
 
 	var members []Member
@@ -77,7 +80,7 @@ func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, remova
 
 	o.sortByRank(members, forTaints)
 	surplus := max(len(members)-int(removals[len(removals)-1].Remaining), 0)
-	counting := needsCounting(members, surplus)
+	wait := o.waitBeforeTaints(members, surplus)
 	assigned := assignRemovals(members[:surplus], len(members), removals)
 
 	shutdowns := maps.Clone(planned)
@@ -85,13 +88,13 @@ func (o *Observed) chooseNotified(planned map[string]shutdown.PoolRecord, remova
 		name := m.Machine.Name
 		removal, isSurplus := assigned[name]
 		switch {
-		case counting && m.ranksByPods():
+		case wait.isRunning && m.ranksByPods():
 			shutdowns[name] = m.countRequest(o.Now)
 		case isSurplus:
 			shutdowns[name] = withNotice(shutdowns[name], removal.Drain, removal.Notices)
 		}
 	}
-	return shutdowns
+	return shutdowns, wait
 }
 
 // assignRemovals returns the removal of each surplus Machine of a pool with the given number of Machines.

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"time"
 
 	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
@@ -39,9 +38,8 @@ type surplusPlan struct {
 	unmarked int32
 	// marking is true if a change of a mark is not visible yet. Lowering the replicas could then delete the wrong Machine. It is also
 	// true until each drain has had its first attempt, so that one write removes all empty Nodes.
-	marking bool
-	// countDeadline is the time until which the choice for a drain waits for counts, or zero.
-	countDeadline time.Time
+	marking   bool
+	countWait countWait
 	// draining names the Machines in that stage, and newDrains those of them that need a request.
 	draining, newDrains []string
 	// waitingFor describes one Machine that is not idle, and obstacle explains why drained ones stay.
@@ -72,10 +70,12 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 	mayStartDrain := removeIdle || d.ReplicasAfterDrain() == 0 // A drain would only cost Pods if its Machine has to stay.
 
 	plan := surplusPlan{shutdowns: map[string]shutdown.PoolRecord{}, unmarked: int32(len(members))}
-	if d.IsDraining() && mayStartDrain {
-		plan.countDeadline = o.countDeadline(members, surplus)
+	switch {
+	case !d.IsDraining():
+		plan.countWait = o.waitBeforeTaints(members, surplus)
+	case mayStartDrain:
+		plan.countWait = o.waitBeforeDrain(members, surplus)
 	}
-	counting := !plan.countDeadline.IsZero() || !d.IsDraining() && needsCounting(members, surplus)
 
 	undrainedMark := firstUndrainedMark(members)
 	for i, m := range members {
@@ -93,7 +93,7 @@ func (o *Observed) planSurplus(d Step, members []Member, removeIdle bool) surplu
 
 		next := shutdown.PoolRecord{Stage: shutdown.WaitingForIdle, Since: m.Since}
 		switch {
-		case counting && m.ranksByPods():
+		case plan.countWait.isRunning && m.ranksByPods():
 			next = m.countRequest(o.Now)
 		case stage == shutdown.Running:
 			if m.Problem != "" {
