@@ -60,7 +60,7 @@ type demand struct {
 
 	// The fields up to cleanup apply only to pools. schedules names their enabled ScheduledPools.
 	schedules           []string
-	excess              int32
+	excess, undrained   int32
 	excessMessage       string
 	pendingEdge         string
 	activation, cleanup time.Time
@@ -159,6 +159,7 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	d.wanted = decision.WantedNodes()
 	d.due = decision.DueNodes()
 	d.excess = decision.Excess()
+	d.undrained = decision.UndrainedReplicas()
 	d.pendingEdge = decision.PendingEdge()
 	d.excessMessage = decision.DescribeExcess()
 	d.activation, d.cleanup = decision.Edges()

@@ -143,16 +143,16 @@ var situations = map[string]struct {
 		until: "20:00", used: 4, wasted: 4,
 		problems: []string{"HostNotDeleted ScheduledMachine dev/desk", "HostNotDeleted ScheduledPool dev/workers"},
 	},
+	"choice of a pool": {
+		at: "18:05", change: func(o *office) { o.closePoolByManager(shutdown.Counting) },
+		until: "18:10", used: 4,
+	},
+	"timely drain of a pool by the manager": {
+		at: "18:05", change: func(o *office) { o.closePoolByManager(shutdown.Draining) },
+		until: "18:10", used: 4,
+	},
 	"blocked drain of a pool by the manager": {
-		at: "18:05", change: func(o *office) {
-			stored := o.workers.Deployment.Annotations
-			stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], "{", `{"managerDrains":true,`, 1)
-			o.Apply(o.workers.Deployment)
-			for _, machine := range o.workers.Running {
-				shutdown.PoolRecord{Stage: shutdown.Draining}.SetOn(&machine.ObjectMeta)
-				shutdown.Drain{Started: o.Clock.Now()}.SetOn(&machine.ObjectMeta)
-			}
-		},
+		at: "18:05", change: func(o *office) { o.closePoolByManager(shutdown.Draining) },
 		until: "20:00", used: 3, saved: 1, wasted: 3,
 		problems: []string{"HostNotDeleted ScheduledPool dev/workers"},
 	},
@@ -263,6 +263,19 @@ var situations = map[string]struct {
 		until: "07:30", saved: 4,
 		problems: []string{"MachineMissing ScheduledMachine typo/new"},
 	},
+}
+
+// closePoolByManager makes the pool wait for the manager's drain, and puts its Machines into a stage.
+func (o *office) closePoolByManager(stage shutdown.Stage) {
+	stored := o.workers.Deployment.Annotations
+	stored[sizing.SchedulesAnnotation] = strings.Replace(stored[sizing.SchedulesAnnotation], "{", `{"managerDrains":true,`, 1)
+	o.Apply(o.workers.Deployment)
+	for _, machine := range o.workers.Running {
+		shutdown.PoolRecord{Stage: stage}.SetOn(&machine.ObjectMeta)
+		if stage == shutdown.Draining {
+			shutdown.Drain{Started: o.Clock.Now()}.SetOn(&machine.ObjectMeta)
+		}
+	}
 }
 
 func TestCollectorReportsAccountsAndProblems(t *testing.T) {

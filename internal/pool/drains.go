@@ -59,6 +59,11 @@ func (progress *Progress) addManagersDrains(machines []clusterv1.Machine) {
 	}
 }
 
+func isClosing(m clusterv1.Machine) bool {
+	stage := shutdown.PoolRecordOf(&m).Stage
+	return m.DeletionTimestamp.IsZero() && (stage == shutdown.Counting || stage.HasBegunToDrain())
+}
+
 // describeClusterAPIsDrain describes a blocked drain of a terminating Machine, or returns "". That includes a Machine that
 // someone else has removed, for example by scaling the pool down. A rollout alone is expected to wait for budgets.
 func describeClusterAPIsDrain(removed, all []clusterv1.Machine, isRollingOut bool) string {

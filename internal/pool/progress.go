@@ -75,6 +75,8 @@ type Progress struct {
 	// describes their state.
 	Surplus int32
 	Removal string
+	// IsClosing is true while the manager counts the Pods of a Machine, drains it, or has marked it for a scale-down.
+	IsClosing bool
 	// DeletingSince is the time at which the deletion of the first surplus Machine began, if there is one.
 	DeletingSince time.Time
 	// DeletionTimeout is how long the drain of such a Machine and the wait for its volumes may take.
@@ -183,6 +185,7 @@ func (p Pool) ProgressOf(ctx context.Context, c client.Reader, machines []cluste
 	}
 	progress.DrainIsUnlimited = deletionTimeout == 0 && BlockedDrain(removed) != ""
 	progress.RefusalIsUnlimited = progress.DrainIsUnlimited
+	progress.IsClosing = slices.ContainsFunc(machines, isClosing)
 	progress.addManagersDrains(machines)
 	if progress.ReadyNodes < kept {
 		if err := progress.findShortfall(ctx, c, p, machines); err != nil {
