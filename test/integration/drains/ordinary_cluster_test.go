@@ -138,6 +138,27 @@ func (s shop) addSystem() {
 	)
 }
 
+func withVolume(source corev1.VolumeSource) func(*corev1.PodSpec) {
+	return func(pod *corev1.PodSpec) { pod.Volumes = []corev1.Volume{{Name: "data", VolumeSource: source}} }
+}
+
+// addLocalVolume creates a volume on a Node and its claim, and returns the change that mounts it.
+func (s shop) addLocalVolume(name, node string) func(*corev1.PodSpec) {
+	GinkgoHelper()
+	size := corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
+	readWrite := []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
+	s.create(
+		&corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PersistentVolumeSpec{
+			Capacity: size, AccessModes: readWrite, PersistentVolumeSource: corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: "/data"}},
+			NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{onNodes(corev1.NodeSelectorOpIn, node)}}},
+		}},
+		&corev1.PersistentVolumeClaim{ObjectMeta: inShop(name), Spec: corev1.PersistentVolumeClaimSpec{
+			VolumeName: name, AccessModes: readWrite, Resources: corev1.VolumeResourceRequirements{Requests: size},
+		}},
+	)
+	return withVolume(corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name}})
+}
+
 // addApplications adds a web service of which two replicas fit on each Node of the pool, a cache and a database.
 func (s shop) addApplications() {
 	GinkgoHelper()
@@ -145,24 +166,11 @@ func (s shop) addApplications() {
 	large := func(pod *corev1.PodSpec) {
 		pod.Containers[0].Resources.Requests = corev1.ResourceList{corev1.ResourceCPU: *resource.NewMilliQuantity(cpus*2/5, resource.DecimalSI)}
 	}
-	withVolume := func(source corev1.VolumeSource) func(*corev1.PodSpec) {
-		return func(pod *corev1.PodSpec) { pod.Volumes = []corev1.Volume{{Name: "data", VolumeSource: source}} }
-	}
-	size := corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}
-	readWrite := []corev1.PersistentVolumeAccessMode{corev1.ReadWriteOnce}
-	claim := corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "database"}}
 
 	s.create(
 		deployment("web", 6, large, requiring(onNodes(corev1.NodeSelectorOpNotIn, desk, spare))), budget("web", 1),
 		deployment("cache", 1, preferringSpare, withVolume(corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})),
-		&corev1.PersistentVolume{ObjectMeta: metav1.ObjectMeta{Name: "database"}, Spec: corev1.PersistentVolumeSpec{
-			Capacity: size, AccessModes: readWrite, PersistentVolumeSource: corev1.PersistentVolumeSource{Local: &corev1.LocalVolumeSource{Path: "/data"}},
-			NodeAffinity: &corev1.VolumeNodeAffinity{Required: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{onNodes(corev1.NodeSelectorOpIn, desk)}}},
-		}},
-		&corev1.PersistentVolumeClaim{ObjectMeta: inShop("database"), Spec: corev1.PersistentVolumeClaimSpec{
-			VolumeName: "database", AccessModes: readWrite, Resources: corev1.VolumeResourceRequirements{Requests: size},
-		}},
-		&appsv1.StatefulSet{ObjectMeta: inShop("database"), Spec: appsv1.StatefulSetSpec{Selector: selectorOf("database"), Template: podTemplate("database", withVolume(claim))}},
+		&appsv1.StatefulSet{ObjectMeta: inShop("database"), Spec: appsv1.StatefulSetSpec{Selector: selectorOf("database"), Template: podTemplate("database", s.addLocalVolume("database", desk))}},
 		budget("database", 0),
 	)
 }
@@ -221,13 +229,14 @@ func (s shop) expectCleanStopOfASleepingDatabase() {
 // startPods reports each bound Pod as Ready, as a kubelet would.
 func (s shop) startPods() {
 	GinkgoHelper()
+	s.watch(&corev1.PodList{}, func(o client.Object) { s.startIfBound(o.(*corev1.Pod)) })
+}
+
+func (s shop) startIfBound(pod *corev1.Pod) {
 	ready := client.RawPatch(types.MergePatchType, []byte(`{"status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}`))
-	s.watch(&corev1.PodList{}, func(o client.Object) {
-		pod := o.(*corev1.Pod)
-		if pod.Spec.NodeName != "" && pod.Status.Phase == corev1.PodPending {
-			_ = s.Status().Patch(ctx, pod, ready) // The Pod may be gone.
-		}
-	})
+	if pod.Spec.NodeName != "" && pod.Status.Phase == corev1.PodPending {
+		_ = s.Status().Patch(ctx, pod, ready) // The Pod may be gone.
+	}
 }
 
 func (s shop) watch(list client.ObjectList, handle func(client.Object)) {

@@ -26,7 +26,9 @@ import (
 
 	. "github.com/onsi/ginkgo/v2"
 	. "github.com/onsi/gomega"
+	"k8s.io/apimachinery/pkg/types"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
@@ -34,17 +36,24 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/expectations"
 )
 
+// createShrinkingPool returns a running pool that a stop shrinks by one Machine, and the UIDs of its Machines.
+func createShrinkingPool(name string, replicas int32) (*clusterv1.MachineDeployment, *v1alpha1.ScheduledPool, map[string]types.UID) {
+	GinkgoHelper()
+	md := create(env.Client, environment.MachineDeployment(clusterName, name, templates, replicas))
+	sp := create(env.Client, environment.ScheduledPool(clusterName, name, func(sp *v1alpha1.ScheduledPool) {
+		sp.Spec.Schedule = environment.AlwaysOpen()
+		sp.Spec.Inside.Replicas, sp.Spec.Outside.Replicas = &replicas, new(replicas-1)
+		sp.Spec.NodeDrainTimeout = ""
+	}))
+	machines := expectations.WaitForMachines(ctx, env.Client, md, int(replicas))
+	Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+	return md, sp, machines
+}
+
 // changeVersionDuringPoolDrain lets one manager begin a blocked drain. The other manager continues and then cancels it.
 func changeVersionDuringPoolDrain(name, from, to string) {
 	runManager(from)
-	md := create(env.Client, environment.MachineDeployment(clusterName, name, templates, 2))
-	sp := create(env.Client, environment.ScheduledPool(clusterName, name, func(sp *v1alpha1.ScheduledPool) {
-		sp.Spec.Schedule = environment.AlwaysOpen()
-		sp.Spec.Inside.Replicas, sp.Spec.Outside.Replicas = new(int32(2)), new(int32(1))
-		sp.Spec.NodeDrainTimeout = ""
-	}))
-	machines := expectations.WaitForMachines(ctx, env.Client, md, 2)
-	Eventually(condition(sp, v1alpha1.ReadyCondition)).Should(Equal("True/" + v1alpha1.PoolAtSizeReason))
+	md, sp, machines := createShrinkingPool(name, 2)
 	names := slices.Sorted(maps.Keys(machines))
 	for _, node := range names {
 		protect(node)
@@ -60,6 +69,8 @@ func changeVersionDuringPoolDrain(name, from, to string) {
 	expectations.Edit(ctx, env.Client, machine(Default), func(m *clusterv1.Machine) { // The next answer is then that of the new manager.
 		m.Annotations[shutdown.PoolAnnotation] = strings.Replace(m.Annotations[shutdown.PoolAnnotation], `"refused":true`, `"refused":false`, 1)
 	})
+	// A new choice would now take the other Node.
+	Expect(workload.Client.Delete(ctx, expectations.NewPod(names[1], names[1]), client.GracePeriodSeconds(0))).To(Succeed())
 	runManager(to)
 	waitForBlockedDrain(names[0])
 	Expect(shutdown.DrainOf(machine(Default)).Started).To(Equal(started), "the timeouts must not start again")

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"syscall"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/binaries"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/process"
@@ -246,6 +247,15 @@ func (cp *ControlPlane) StopAPIServer() error {
 	}
 	cp.probe.CloseIdleConnections()
 	return nil
+}
+
+// FreezeAPIServer simulates an outage in which requests hang, until thaw is called.
+func (cp *ControlPlane) FreezeAPIServer() (thaw func() error, _ error) {
+	server := cp.apiServer.running()
+	if server == nil {
+		return nil, errStopped
+	}
+	return func() error { return server.Signal(syscall.SIGCONT) }, server.Signal(syscall.SIGSTOP)
 }
 
 // WithoutAdmissionPolicies returns Options.ExtraArgs for an API server that does not serve
