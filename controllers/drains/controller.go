@@ -62,8 +62,9 @@ type Reconciler struct {
 	// WatchFilterValue limits the controller to Clusters whose cluster.x-k8s.io/watch-filter label has this
 	// value. If it is empty, the Machines of all Clusters are reconciled.
 	WatchFilterValue string
-	// Confirm asks the controller that scales pools whether the drain of a Machine is still due.
-	Confirm func(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (bool, error)
+	// Confirm asks the controller that scales pools for the present limit of a Machine's drain. It returns nil if that drain is
+	// no longer due.
+	Confirm func(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (*shutdown.DrainLimit, error)
 	// Drainer is set by SetupWithManager.
 	Drainer closing.Drainer
 }

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -55,12 +54,10 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 
 	report := closing.DrainReport{IsOver: true, Progress: request}
 	if r.Nodes.MayHaveNode(machine) {
-		report = r.Drainer.Drain(ctx, closing.DrainRequest{
-			Cluster: cluster, Machine: machine, Skips: closing.SkipsOf(machine),
-			Timeouts: ptr.Deref(state.DrainLimit, shutdown.DrainLimit{}).Policy().TimeoutsOf(machine),
-			Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
-			Confirm:  func(withoutCache bool) (bool, error) { return r.Confirm(ctx, machine, withoutCache) },
-		})
+		report, err = r.attempt(ctx, cluster, machine, request)
+		if err != nil {
+			return ctrl.Result{}, err
+		}
 		report.EmitLostWork(r.Recorder, p.Object)
 	}
 	if report.Postponed {
@@ -79,6 +76,25 @@ func (r *Reconciler) drain(ctx context.Context, cluster *clusterv1.Cluster, mach
 	state.SetOn(desired)
 	report.Progress.SetOn(desired)
 	return ctrl.Result{RequeueAfter: cmp.Or(report.RetryAfter, closing.PollInterval)}, nil // A Pod that tolerates the cordon can still arrive.
+}
+
+// attempt drains the Node with the timeout that the schedules have now. The copy on the Machine can predate an edit.
+func (r *Reconciler) attempt(ctx context.Context, cluster *clusterv1.Cluster, machine *clusterv1.Machine, request shutdown.Drain) (closing.DrainReport, error) {
+	limit, err := r.Confirm(ctx, machine, false)
+	if limit == nil {
+		return closing.DrainReport{Postponed: true, RetryAfter: time.Second}, err
+	}
+
+	isDueWithSameTimeout := func(withoutCache bool) (bool, error) {
+		present, err := r.Confirm(ctx, machine, withoutCache)
+		return present != nil && present.Timeout == limit.Timeout, err
+	}
+	return r.Drainer.Drain(ctx, closing.DrainRequest{
+		Cluster: cluster, Machine: machine, Skips: closing.SkipsOf(machine),
+		Timeouts: limit.Policy().TimeoutsOf(machine),
+		Now:      instants.Latest(time.Now(), request.Started), // Drains are timed in real time, as in Cluster API.
+		Confirm:  isDueWithSameTimeout,
+	}), nil
 }
 
 // readRequest returns the pool of a Machine, and the drain that the scaler has requested, or the zero value.

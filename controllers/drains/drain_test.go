@@ -59,10 +59,18 @@ func reconcilerWith(objects ...client.Object) *Reconciler {
 		WithIndex(&v1alpha1.ScheduledPool{}, pool.IndexName, schedules.IndexKeys).
 		WithIndex(&corev1.Pod{}, "spec.nodeName", func(o client.Object) []string { return []string{o.(*corev1.Pod).Spec.NodeName} }).Build()
 	r := &Reconciler{Client: c, APIReader: c, Recorder: &record.FakeRecorder{}, Nodes: &workload.Nodes{}}
-	r.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return true, nil }
+	r.Confirm = confirmWith(limitOf(time.Hour))
 	r.Drainer.Nodes = r.Nodes
 	r.Drainer.ClusterAPI = handover.ClusterAPI{Client: c, APIReader: c}
 	return r
+}
+
+func limitOf(timeout time.Duration) *shutdown.DrainLimit {
+	return &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: timeout}}
+}
+
+func confirmWith(limit *shutdown.DrainLimit) func(context.Context, *clusterv1.Machine, bool) (*shutdown.DrainLimit, error) {
+	return func(context.Context, *clusterv1.Machine, bool) (*shutdown.DrainLimit, error) { return limit, nil }
 }
 
 func TestReconcileEndsADrainWhenThePodIsGone(t *testing.T) {
@@ -82,9 +90,39 @@ func TestReconcileEndsADrainWhenThePodIsGone(t *testing.T) {
 
 func TestReconcileEvictsNoPodUnlessTheScalerConfirmsTheDrain(t *testing.T) {
 	p := newDrainingPool(t, func(*drainingPool) {})
-	p.Confirm = func(context.Context, *clusterv1.Machine, bool) (bool, error) { return false, nil }
+	p.Confirm = confirmWith(nil)
 	p.reconcile()
 	p.g.Expect(p.pod.DeletionTimestamp).To(BeNil())
+}
+
+func TestReconcileDeletesAPodOnlyAfterThePresentTimeout(t *testing.T) {
+	for name, row := range map[string]struct {
+		// The Machine has a timeout of one hour. The cache has the first of these, and the API server the second.
+		cached, live, elapsed time.Duration
+		isDeleted             bool
+	}{
+		"it is unchanged":                  {time.Hour, time.Hour, 2 * time.Hour, true},
+		"it was raised":                    {10 * time.Hour, 10 * time.Hour, 2 * time.Hour, false},
+		"it was removed":                   {0, 0, 2 * time.Hour, false},
+		"it was lowered":                   {time.Minute, time.Minute, 2 * time.Minute, true},
+		"it was raised during the attempt": {time.Hour, 10 * time.Hour, 2 * time.Hour, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newDrainingPool(t, func(p *drainingPool) {
+				p.pod.Labels = map[string]string{clusterv1.PodDrainLabel: "wait-completed"}
+				shutdown.Drain{Started: time.Now().Add(-row.elapsed)}.SetOn(&p.machine.ObjectMeta)
+			})
+			p.Confirm = func(_ context.Context, _ *clusterv1.Machine, withoutCache bool) (*shutdown.DrainLimit, error) {
+				if withoutCache {
+					return limitOf(row.live), nil
+				}
+				return limitOf(row.cached), nil
+			}
+
+			p.reconcile()
+			p.g.Expect(p.pod.DeletionTimestamp != nil).To(Equal(row.isDeleted))
+		})
+	}
 }
 
 func TestAttemptOfKeepsTheWholeLoss(t *testing.T) {
@@ -120,7 +158,7 @@ func newDrainingPool(t *testing.T, change func(*drainingPool)) *drainingPool {
 	}
 	p.machine.Labels = map[string]string{clusterv1.MachineDeploymentNameLabel: p.md.Name}
 	p.machine.Status.NodeRef.Name = "a"
-	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: &shutdown.DrainLimit{Timeout: metav1.Duration{Duration: time.Hour}}}.SetOn(&p.machine.ObjectMeta)
+	shutdown.PoolRecord{Stage: shutdown.Draining, DrainLimit: limitOf(time.Hour)}.SetOn(&p.machine.ObjectMeta)
 	shutdown.Drain{Started: time.Now()}.SetOn(&p.machine.ObjectMeta)
 	change(p)
 

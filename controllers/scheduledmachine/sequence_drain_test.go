@@ -342,6 +342,40 @@ func TestDrainTimeoutOutlastsARestart(t *testing.T) {
 	})
 }
 
+func TestDrainUsesATimeoutThatWasRaisedWhileTheManagerWasDown(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.managerDown = true
+		edit(w.management, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.NodeDrainTimeout = "40m" })
+		w.run(15 * time.Minute)
+		w.startManager()
+		w.expectTimeoutIn(g, 25*time.Minute)
+	})
+}
+
+func TestDrainIgnoresTheTimeoutOfAnOverrideThatIsOnlyInTheCache(t *testing.T) {
+	runDrainExample(t, func(g Gomega, w *world) {
+		w.closeWindow()
+		w.overrideForAnHour("worker.scheduledmachine", v1alpha1.OverrideStopped)
+		edit(w.management, func(o *v1alpha1.ScheduleOverride) { o.Spec.NodeDrainTimeout = "1m" })
+		w.workload.admit = func(verb, kind string) error {
+			if verb == "delete" { // The next attempt repeats the deletion.
+				return apierrors.NewServiceUnavailable("overloaded")
+			}
+			return w.admit(verb, kind)
+		}
+		w.run(65 * time.Second)
+
+		w.freeze()
+		w.workload.admit = w.admit
+		w.management.remove("ScheduleOverride")
+		w.run(15 * time.Second)
+		w.thaw()
+		w.run(time.Minute)
+		g.Expect(get[corev1.Pod](w.workload)).To(HaveField("DeletionTimestamp", BeNil()))
+	})
+}
+
 func TestLossOfADeletedPodOutlastsARestartAndAPause(t *testing.T) {
 	for name, interrupt := range map[string]func(*world){
 		"a restart": (*world).startManager,

@@ -35,7 +35,7 @@ type change struct{ before, now Moment }
 // checkBasics returns the first violation of a basic check, with the steps that led to it.
 func (trace Trace) checkBasics() error {
 	var settledAt time.Time
-	hadTimeout := false
+	var hadTimeout, hasLostSchedule bool
 	for i := 1; i < len(trace); i++ {
 		c := change{trace[i-1], trace[i]}
 		isDelayed := c.before.wish().frozen && c.before.Now.Before(settledAt)
@@ -50,6 +50,10 @@ func (trace Trace) checkBasics() error {
 		hadTimeout = hadTimeout || c.now.longest().drain > 0
 		if !hadTimeout {
 			checks = append(checks, protectedPodsKeepTheirMachines)
+		}
+		hasLostSchedule = hasLostSchedule || c.lostSchedule()
+		if !hasLostSchedule {
+			checks = append(checks, noDeletionBeforeTheTimeout)
 		}
 		for _, find := range checks {
 			if violation := find(c); violation != "" {

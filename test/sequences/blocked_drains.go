@@ -80,6 +80,7 @@ func (g generator) actDuringDrain(t *rapid.T) {
 		func() { g.do("start a rollout").event = rollOut },
 		func() { g.do("fail the manager's next write").event = failWrite },
 		g.toggleBudget,
+		func() { g.editTimeoutWhileManagerIsDown(t) },
 		func() { // The manager returns in the next window.
 			g.toggleManager()
 			g.waitUntilHour(g.setup().schedules[0].hours.from + 1)
@@ -102,6 +103,18 @@ func (g generator) editGracePeriod(t *rapid.T) {
 	s := g.setup().schedules[0]
 	s.grace = rapid.SampledFrom([]time.Duration{4 * time.Hour, 5 * time.Minute}).Draw(t, "grace period")
 	g.apply(write{0, s})
+}
+
+// editTimeoutWhileManagerIsDown starts the manager again after the earlier timeout has passed.
+func (g generator) editTimeoutWhileManagerIsDown(t *rapid.T) {
+	s := g.setup().schedules[0]
+	outage := s.drain + time.Minute
+	s.drain = rapid.SampledFrom([]time.Duration{10 * time.Hour, drainTimeout, longDrainTimeout}).Draw(t, "drain timeout")
+
+	g.toggleManager()
+	g.apply(write{0, s})
+	g.wait(outage)
+	g.toggleManager()
 }
 
 // noEvictionWithoutASurplus checks that the manager evicts Pods only while the pool is larger than its schedules want.
@@ -135,4 +148,31 @@ func protectedPodsKeepTheirMachines(c change) string {
 		return "the manager let a Machine go whose Node runs a protected Pod"
 	}
 	return ""
+}
+
+// noDeletionBeforeTheTimeout compares the deletions of Pods with the timeouts that the schedules have now. It applies while no
+// schedule has ever been deleted or disabled, because the timeout of such a schedule remains.
+func noDeletionBeforeTheTimeout(c change) string {
+	shortest := forever
+	for _, one := range c.now.enabled() {
+		if one.drain > 0 {
+			shortest = min(shortest, one.drain)
+		}
+	}
+
+	if slices.ContainsFunc(c.now.deletedPodsAfter, func(drained time.Duration) bool { return drained < shortest }) {
+		return "the manager deleted a Pod before the present drain timeout had passed"
+	}
+	return ""
+}
+
+// lostSchedule reports whether the action has deleted or disabled a schedule.
+func (c change) lostSchedule() bool {
+	remaining := c.now.enabled()
+	for slot, one := range c.before.enabled() {
+		if one.exists() && !remaining[slot].exists() {
+			return true
+		}
+	}
+	return false
 }

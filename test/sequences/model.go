@@ -161,8 +161,8 @@ func (m *model) perform(ctx context.Context, a Action) error {
 		err = errors.Join(err, m.reconcile(ctx, m.scaler, modelName, true))
 		m.scalerDue = true // The cache catches up.
 	}
-	if isStart { // The controllers start in any order, and this is the worst one.
-		err = errors.Join(err, m.attemptDrains(ctx))
+	if isStart { // The controllers start in any order, and this is the worst one. A timeout needs two attempts to delete a Pod.
+		err = errors.Join(err, m.attemptDrains(ctx), m.attemptDrains(ctx))
 	}
 	m.rejectsScaleDown = a.event == failScaleDowns
 	err = errors.Join(err, m.converge(ctx))

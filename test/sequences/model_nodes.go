@@ -225,6 +225,8 @@ func (e evictions) Create(_ context.Context, pod, _ client.Object, _ ...client.S
 func (c workloadCluster) Delete(_ context.Context, pod client.Object, _ ...client.DeleteOption) error {
 	m := c.model
 	m.losses.askedForEviction, m.losses.killedPod = true, true
+	started := shutdown.DrainOf(c.host(pod.GetName())).Started
+	m.losses.deletedPodsAfter = append(m.losses.deletedPodsAfter, m.setup.Now.Sub(started))
 
 	node := m.nodes[pod.GetName()]
 	node.isEmpty, node.hasLostPod = true, true

@@ -126,6 +126,7 @@ func (h *history) trackGracePeriod(previous wish) {
 
 // trackDrains records the drains that have begun, and forgets the cancelled ones.
 func (h *history) trackDrains() {
+	h.trackEditedTimeouts()
 	for _, m := range h.now.machines {
 		d, bySchedule := h.drains[m.uid]
 		switch {
@@ -151,6 +152,22 @@ func (h *history) trackDrains() {
 	}
 	if h.shrankToZero() {
 		h.limitAllDrains()
+	}
+}
+
+// trackEditedTimeouts records that a shorter timeout also applies to the running drains.
+func (h *history) trackEditedTimeouts() {
+	for slot, after := range h.now.enabled() {
+		before := h.before.enabled()[slot]
+		isEdited := before.exists() && after.drain > 0 && after.drain != before.drain
+		if !isEdited {
+			continue
+		}
+
+		for uid, d := range h.drains {
+			d.atLeast = min(d.atLeast, after.drain)
+			h.drains[uid] = d
+		}
 	}
 }
 

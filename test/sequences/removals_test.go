@@ -116,6 +116,19 @@ func TestDrainKeepsItsDeadline(t *testing.T) {
 	}
 }
 
+func TestDrainUsesATimeoutThatWasRaisedWhileTheManagerWasDown(t *testing.T) {
+	office := spec{hours: byDay, inside: exactly(3), outside: exactly(0), drain: drainTimeout}
+	s := settled(3, Size{}, office)
+	s.toggleBudget()
+	s.waitUntil("18:05:00")
+	s.toggleManager()
+	office.drain = longDrainTimeout
+	s.apply(write{0, office})
+	s.waitUntil("18:20:00")
+	s.toggleManager()
+	expectHosts(t, s, "19:30 0")
+}
+
 func TestShorterDrainTimeoutAppliesWhenItHasSettled(t *testing.T) {
 	office := func(timeout time.Duration) spec {
 		return spec{hours: byDay, inside: exactly(6), outside: exactly(3), drain: timeout}

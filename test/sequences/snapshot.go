@@ -22,6 +22,7 @@ import (
 	"errors"
 	"fmt"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -232,6 +233,8 @@ type losses struct {
 	// killedPod is true if the manager deleted a Pod, or if the drain of a host without a volume was ended while a
 	// disruption budget protected a Pod.
 	killedPod bool
+	// deletedPodsAfter holds, for each Pod that the manager deleted, how long its drain had lasted.
+	deletedPodsAfter []time.Duration
 	// leftVolume is true if a volume was still attached. endedVolumeWait is true if the manager ended that wait, and
 	// leftPodWithVolume if it had also ended the drain.
 	leftVolume, endedVolumeWait, leftPodWithVolume bool

@@ -28,6 +28,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/controllers/scheduledpool/scaling/decide"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/memo"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -71,9 +72,10 @@ type plan struct {
 	step     decide.Step
 }
 
-// ConfirmDrain reports whether the requested drain of a Machine is still due. It decides again, because the stored request
-// can be from last night, and its cancellation can fail. With withoutCache, it also reads the schedules from the API server.
-func (r *Reconciler) ConfirmDrain(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (bool, error) {
+// ConfirmDrain returns the present limit of a Machine's requested drain, or nil if that drain is no longer due. It decides again,
+// because the request and the limit on the Machine can be from last night, and their update can fail. With withoutCache, it also
+// reads the schedules from the API server. The result must not be modified.
+func (r *Reconciler) ConfirmDrain(ctx context.Context, machine *clusterv1.Machine, withoutCache bool) (*shutdown.DrainLimit, error) {
 	key := client.ObjectKey{Namespace: machine.Namespace, Name: machine.Labels[clusterv1.MachineDeploymentNameLabel]}
 	current, err := r.plans.Get(ctx, key, memo.Freshness{}, func() (plan, error) {
 		o, err := r.observe(ctx, ctrl.Request{NamespacedName: key}, pool.Of(&clusterv1.MachineDeployment{}))
@@ -83,21 +85,27 @@ func (r *Reconciler) ConfirmDrain(ctx context.Context, machine *clusterv1.Machin
 		return plan{o, decide.Next(o, time.Now())}, nil
 	})
 	if err != nil || !current.step.WantsDrainOf(machine.Name) {
-		return false, err
+		return nil, err
 	}
 
 	if withoutCache {
 		err = r.confirmInputs(ctx, current.observed)
 	}
-	if isStale(err) {
-		return false, nil
+	switch {
+	case isStale(err):
+		return nil, nil
+	case err != nil:
+		return nil, err
+	default:
+		return current.step.Shutdowns[machine.Name].DrainLimit, nil
 	}
-	return err == nil, err
 }
 
-// hasSameSpecAndState ignores a changed Booking or override unless it activates or deactivates the schedule.
+// hasSameSpecAndState ignores a changed Booking or override unless it activates or deactivates the schedule, or changes its
+// drain timeout.
 func hasSameSpecAndState(a, b sizing.Source) bool {
 	return a.Revision == b.Revision &&
 		a.Paused == b.Paused &&
+		a.RequestedDrainTimeout == b.RequestedDrainTimeout &&
 		a.State.Wants == b.State.Wants
 }

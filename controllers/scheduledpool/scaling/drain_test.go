@@ -228,18 +228,49 @@ func TestConfirmDrainDecidesAgainInsteadOfReadingTheStage(t *testing.T) {
 	p := newClosedPool(t, NewFixture(3).MD, unchanged)
 	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
 	machine := p.edit("a", unchanged)
-	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeTrue())
-	p.g.Expect(p.ConfirmDrain(t.Context(), p.edit("c", unchanged), false)).To(BeFalse())
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).NotTo(BeNil())
+	p.g.Expect(p.ConfirmDrain(t.Context(), p.edit("c", unchanged), false)).To(BeNil())
 
 	live := newClosedPool(t, NewFixture(3).MD, unchanged).Client
 	booking := &v1alpha1.Booking{ObjectMeta: metav1.ObjectMeta{Name: "lunch"}, Spec: v1alpha1.BookingSpec{ClusterName: "office", Until: metav1.NewTime(Noon.Add(time.Hour))}}
 	p.g.Expect(live.Create(t.Context(), booking)).To(Succeed())
 	p.APIReader = live
-	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(BeTrue())
-	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeFalse(), "the cache has missed the Booking")
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).NotTo(BeNil())
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeNil(), "the cache has missed the Booking")
 
 	p.Clock = clocktesting.NewFakePassiveClock(Noon.Add(21 * time.Hour))
-	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(BeFalse(), "the next window is open")
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(BeNil(), "the next window is open")
+}
+
+func TestConfirmDrainReturnsAnEditedTimeoutBeforeItIsStored(t *testing.T) {
+	p := newClosedPool(t, NewFixture(3).MD, unchanged)
+	setTimeout := func(timeout string) {
+		sp := &v1alpha1.ScheduledPool{}
+		p.g.Expect(p.Client.Get(t.Context(), client.ObjectKey{Name: "hours"}, sp)).To(Succeed())
+		sp.Generation++
+		sp.Spec.NodeDrainTimeout = timeout
+		p.g.Expect(p.Client.Update(t.Context(), sp)).To(Succeed())
+	}
+	setTimeout("1m")
+	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
+
+	p.SettlingTime = time.Minute
+	setTimeout("10h")
+	p.g.Expect(p.ConfirmDrain(t.Context(), p.edit("a", unchanged), true)).To(HaveField("Timeout.Duration", 10*time.Hour))
+}
+
+func TestConfirmDrainRefusesTheTimeoutOfAnOverrideThatIsOnlyInTheCache(t *testing.T) {
+	p := newClosedPool(t, NewFixture(3).MD, unchanged)
+	p.g.Expect(p.settle()).To(Equal("3 a:Draining b:Draining"))
+	p.APIReader = newClosedPool(t, NewFixture(3).MD, unchanged).Client
+	p.g.Expect(p.Client.Create(t.Context(), &v1alpha1.ScheduleOverride{
+		ObjectMeta: metav1.ObjectMeta{Name: "hours" + v1alpha1.ScheduledPoolOverrideSuffix},
+		Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: metav1.NewTime(Noon.Add(time.Hour)), NodeDrainTimeout: "2m"},
+	})).To(Succeed())
+
+	machine := p.edit("a", unchanged)
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, false)).To(HaveField("Timeout.Duration", 2*time.Minute))
+	p.g.Expect(p.ConfirmDrain(t.Context(), machine, true)).To(BeNil())
 }
 
 func TestReconcileGivesARunningDrainTheTimeoutOfAnOverride(t *testing.T) {

@@ -52,8 +52,8 @@ type DrainRequest struct {
 	Timeouts shutdown.Timeouts
 	// Now is the real time.
 	Now time.Time
-	// Confirm asks the owner whether the drain is still due, in each attempt that finds Pods. withoutCache is true before the
-	// first eviction of a drain, after a restart of the manager, and before deletions.
+	// Confirm asks the owner whether the drain is still due with these Timeouts, in each attempt that finds Pods. withoutCache is
+	// true before the first eviction of a drain, after a restart of the manager, and before deletions.
 	Confirm func(withoutCache bool) (bool, error)
 }
 

@@ -61,7 +61,7 @@ func (d Decision) PendingDrainLimit(recorded *shutdown.DrainLimit) shutdown.Drai
 func (d Decision) WithRequestedTimeout(limit shutdown.DrainLimit) shutdown.DrainLimit {
 	var requested time.Duration
 	for _, s := range d.in.Sources {
-		requested = max(requested, s.requestedDrainTimeout)
+		requested = max(requested, s.RequestedDrainTimeout)
 	}
 
 	limit.Timeout.Duration = cmp.Or(requested, limit.Timeout.Duration)

@@ -55,8 +55,8 @@ type Source struct {
 	TakeOver bool
 	shutdown.Policy
 	Notices closing.Notices
-	// requestedDrainTimeout is the nodeDrainTimeout of the override that is in effect, or zero.
-	requestedDrainTimeout time.Duration
+	// RequestedDrainTimeout is the nodeDrainTimeout of the override that is in effect, or zero.
+	RequestedDrainTimeout time.Duration
 
 	// Revision changes whenever the schedule, or a SharedSchedule that it uses, is edited or recreated.
 	Revision string
@@ -139,7 +139,7 @@ func SourceOf(objects inputs.PoolObjects, plan *schedule.Plan, errs field.ErrorL
 		}
 	}
 
-	s.requestedDrainTimeout, _ = time.ParseDuration(schedule.OverrideInEffect(now, objects.Override, objects.SharedOverride).NodeDrainTimeout)
+	s.RequestedDrainTimeout, _ = time.ParseDuration(schedule.OverrideInEffect(now, objects.Override, objects.SharedOverride).NodeDrainTimeout)
 	s = s.at(now)
 	if len(errs) > 0 && !s.IsDisabled() {
 		s.Problem = fmt.Sprintf("%s: %v", s, errs.ToAggregate())

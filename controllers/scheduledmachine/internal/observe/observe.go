@@ -241,7 +241,7 @@ func (o *Observer) confirm(ctx context.Context, cached state.Snapshot, addObject
 	}
 
 	current, err := addObjects(state.Evaluate(in, cached.Now).WithPool(cached.FromPool))
-	if err == nil && current.Want != cached.Want {
+	if err == nil && (current.Want != cached.Want || current.Timeouts() != cached.Timeouts()) { // An override can change both.
 		return outdated, nil
 	}
 	return current, err

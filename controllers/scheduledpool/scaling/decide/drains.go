@@ -28,9 +28,17 @@ func (o *Observed) reviewDrain(m *Member) {
 	m.needsRequest = request.Started.IsZero() && !o.DrainOwners.IsPaused(m.Machine)
 
 	node, _ := o.CachedNode(m.Attempt.CordonedNode) // An unknown Node has no cordon.
-	if m.needsRequest || m.Attempt.IsOver && !m.Attempt.Ends(request, node) {
+	if m.needsRequest || m.Attempt.IsOver && !m.Attempt.Ends(request, node) || o.hasOutdatedLoss(*m) {
 		m.Attempt = shutdown.Attempt{}
 	}
+}
+
+// hasOutdatedLoss reports whether a drain has given up on its Pods or volumes at a timeout that has been edited since.
+func (o *Observed) hasOutdatedLoss(m Member) bool {
+	if m.Attempt.LossReason == "" || m.DrainLimit == nil {
+		return false
+	}
+	return o.Scheduled.PendingDrainLimit(m.DrainLimit).Timeout != m.DrainLimit.Timeout
 }
 
 // isDrained is valid after [Observed.reviewDrain].

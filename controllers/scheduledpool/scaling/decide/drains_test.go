@@ -55,6 +55,16 @@ func TestLongerGracePeriodCancelsADrainWhateverItHasReached(t *testing.T) {
 	}
 }
 
+func TestLongerTimeoutKeepsAMachineWhoseDrainHasTimedOut(t *testing.T) {
+	g, f := NewWithT(t), poolDrainedByManager(2)
+	f.Sources[0].DrainTimeout = new(time.Minute)
+	g.Expect(f.Settle()).To(Equal("3 a:Draining"))
+	reportAttempt(f, 0, shutdown.Attempt{IsOver: true, LossReason: v1alpha1.DrainTimedOutReason})
+
+	f.Sources[0].DrainTimeout = new(10 * time.Hour)
+	g.Expect(f.Settle()).To(Equal("3 a:Draining"))
+}
+
 func TestDrainOfAnIdleNodeIsDueUntilAnEvictionIsRefused(t *testing.T) {
 	g, f := NewWithT(t), ClosingPool(0)
 	f.DrainsSucceed = false
