@@ -221,6 +221,15 @@ func (e evictions) Create(_ context.Context, pod, _ client.Object, _ ...client.S
 	return nil
 }
 
+func (workloadCluster) Status() client.SubResourceWriter { return podStatus{} }
+
+// podStatus accepts the condition that precedes the deletion of a Pod. The Pods of the model have no status.
+type podStatus struct{ client.SubResourceWriter }
+
+func (podStatus) Patch(context.Context, client.Object, client.Patch, ...client.SubResourcePatchOption) error {
+	return nil
+}
+
 // Delete stops the Pod of a Node in spite of its disruption budget.
 func (c workloadCluster) Delete(_ context.Context, pod client.Object, _ ...client.DeleteOption) error {
 	m := c.model

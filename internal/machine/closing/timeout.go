@@ -124,8 +124,7 @@ func (d *deletions) send(ctx context.Context, log logr.Logger, remote client.Cli
 	answers := make([]error, len(pods))
 	var requests sync.WaitGroup
 	for i, pod := range pods {
-		sameUID := client.Preconditions{UID: &pod.UID} // A StatefulSet reuses the name.
-		requests.Go(func() { answers[i] = remote.Delete(ctx, pod.DeepCopy(), sameUID) })
+		requests.Go(func() { answers[i] = disrupt(ctx, log, remote, pod) })
 	}
 	requests.Wait()
 

@@ -65,6 +65,8 @@ type night struct {
 	started   time.Time
 	// deletionErr is the result of each deletion.
 	deletionErr error
+	// writeStatus, if set, replaces each write to the status of a Pod.
+	writeStatus func(context.Context) error
 
 	mu sync.Mutex
 	// signals holds the time at which each Pod was evicted or deleted.
@@ -102,6 +104,13 @@ func (n *night) newManager() *Drainer {
 				return apierrors.NewTooManyRequests("Cannot evict pod as it would violate the pod's disruption budget.", 0)
 			}
 			return n.signal(ctx, p)
+		},
+		SubResourcePatch: func(ctx context.Context, c client.Client, name string, p client.Object, patch client.Patch, _ ...client.SubResourcePatchOption) error {
+			n.g.Expect(patch.Data(p)).To(ContainSubstring(`"uid":"%s"`, p.GetUID()))
+			if n.writeStatus != nil {
+				return n.writeStatus(ctx)
+			}
+			return c.SubResource(name).Patch(ctx, p, patch)
 		},
 		Delete: func(ctx context.Context, _ client.WithWatch, p client.Object, options ...client.DeleteOption) error {
 			n.g.Expect((&client.DeleteOptions{}).ApplyOptions(options)).To(And(
@@ -261,6 +270,46 @@ func TestDrainDeletesAPodOnlyOnceItsNameIsStoredAndTheOwnerAgrees(t *testing.T) 
 		n.g.Expect(d.Drain(t.Context(), r).TimesOut).To(BeTemporally("==", time.Now().Add(shutdown.TimeToStop)))
 		n.g.Expect(n.signals).To(HaveKey("db"))
 	})
+}
+
+func TestDrainMarksADeletedPodAsDisrupted(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		ready := corev1.PodCondition{Type: corev1.PodReady, Status: corev1.ConditionTrue}
+		n := newNight(t, resident{name: "job", isProtected: true, stopsIn: time.Hour, change: func(p *corev1.Pod) {
+			p.Status.Conditions = []corev1.PodCondition{ready}
+		}})
+		n.run(t.Context(), shutdown.Timeouts{Pods: time.Minute})
+
+		deleted := pod("job")
+		n.g.Expect(n.server.Get(t.Context(), client.ObjectKeyFromObject(deleted), deleted)).To(Succeed())
+		n.g.Expect(deleted.Status.Conditions).To(ConsistOf(ready, And(
+			HaveField("Type", corev1.DisruptionTarget), HaveField("Status", corev1.ConditionTrue),
+			HaveField("LastTransitionTime.Time", BeTemporally("==", n.started.Add(n.signals["job"]))))))
+	})
+}
+
+func TestDrainDeletesAPodThatItCannotMarkAsDisrupted(t *testing.T) {
+	hang := func(ctx context.Context) error {
+		<-ctx.Done()
+		return ctx.Err()
+	}
+	for name, row := range map[string]struct {
+		write func(context.Context) error
+		delay time.Duration
+	}{
+		"the write is forbidden": {func(context.Context) error { return errForbidden }, 0},
+		"the write hangs":        {hang, workload.RequestTimeout},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				n := newNight(t, resident{name: "job", isProtected: true})
+				n.writeStatus = row.write
+				report := n.run(t.Context(), shutdown.Timeouts{Pods: time.Minute})
+				n.g.Expect(n.signals).To(HaveKeyWithValue("job", time.Minute+time.Second+row.delay))
+				n.g.Expect(report.Loss.Failure.Message).NotTo(ContainSubstring("got no signal"))
+			})
+		})
+	}
 }
 
 func TestDrainKeepsTheCauseOfALossAfterThePodIsGone(t *testing.T) {

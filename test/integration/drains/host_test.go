@@ -203,10 +203,10 @@ func (h host) finishShutdown() {
 // deletedPods holds each running Pod that was deleted without an eviction, by its UID.
 var deletedPods sync.Map
 
-// recordDeletedPods tells a deletion from an eviction by the condition that the API server adds for the latter.
+// recordDeletedPods tells a deletion from an eviction by the reason of the condition that the API server adds for the latter.
 func recordDeletedPods() {
 	GinkgoHelper()
-	isEviction := func(c corev1.PodCondition) bool { return c.Type == corev1.DisruptionTarget }
+	isEviction := func(c corev1.PodCondition) bool { return c.Reason == "EvictionByEvictionAPI" }
 	stop, err := versions.Watch(ctx, workload.Client, &corev1.PodList{}, "", func(event watch.Event) {
 		pod := event.Object.(*corev1.Pod)
 		if !pod.DeletionTimestamp.IsZero() && pod.Status.Phase == corev1.PodRunning && !slices.ContainsFunc(pod.Status.Conditions, isEviction) {
