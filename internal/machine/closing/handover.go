@@ -30,7 +30,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
-// outageLag is how long the manager must fail to reach a Cluster that Cluster API reports as reachable. Cluster API
+// outageLag is how long the manager must be shut out of a Cluster that Cluster API reports as reachable. Cluster API
 // reports an outage only after about a minute, and can be the first to reconnect.
 const outageLag = 2 * time.Minute
 
@@ -48,13 +48,13 @@ func (a *attempt) handOverAtOnce(ctx context.Context) (DrainReport, bool) {
 	}
 }
 
-// handOverIfCutOff returns the report of the attempt, unless only Cluster API can reach the Node.
+// handOverIfCutOff returns the report of the attempt, unless only Cluster API has access to the Node.
 func (a *attempt) handOverIfCutOff(ctx context.Context, report DrainReport, result workload.Result) DrainReport {
 	if report.Postponed {
 		return report
 	}
 
-	shutOutSince := a.memory.noteAccess(a.drainer.isShutOut(a.Cluster, result), a.Now)
+	shutOutSince := a.memory.noteAccess(a.drainer.isShutOut(ctx, a.Cluster, result), a.Now)
 	endsWithoutDrain := report.IsOver && result.Failed() && report.Progress.Stop.Deadline.IsZero()
 	removal := handover.RemovalOf(a.Cluster, a.Machine)
 	removal.IsCutOff = isCutOff(a.Cluster, shutOutSince, a.Now, endsWithoutDrain)
@@ -72,11 +72,23 @@ func (a *attempt) leftToClusterAPI() DrainReport {
 	return DrainReport{IsOver: true, IsLeftToClusterAPI: true, Progress: shutdown.DrainOf(a.Machine)}
 }
 
-// isShutOut reports whether an attempt has failed because the manager has no connection, or is forbidden. A slow or
-// overloaded API server does not count, because a drain that Cluster API has taken over cannot be cancelled.
-func (d *Drainer) isShutOut(cluster *clusterv1.Cluster, result workload.Result) bool {
-	hasNoConnection := d.Nodes.Clusters.Health(client.ObjectKeyFromObject(cluster)).IsDown
-	return result.Failed() && (hasNoConnection || apierrors.IsForbidden(result.Err))
+// isShutOut reports whether an attempt has failed because the manager cannot use the kubeconfig, or is denied access. An outage
+// does not count, because a drain that Cluster API has taken over cannot be cancelled. Cluster API's probe does not rule an
+// outage out: it succeeds without etcd.
+func (d *Drainer) isShutOut(ctx context.Context, cluster *clusterv1.Cluster, result workload.Result) bool {
+	key := client.ObjectKeyFromObject(cluster)
+	health := d.Nodes.Clusters.Health(key)
+	switch {
+	case !result.Failed():
+		return false
+	case apierrors.IsForbidden(result.Err), health.Cause.IsDenial():
+		return true
+	case !health.IsDown:
+		return false
+	}
+
+	_, err := d.Nodes.Clusters.LoadKubeconfig(ctx, key)
+	return err != nil
 }
 
 // isCutOff reports whether Cluster API has reached a Cluster for long enough while the manager was shut out. With

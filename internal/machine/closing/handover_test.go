@@ -18,7 +18,10 @@ package closing
 
 import (
 	"context"
+	"crypto/tls"
 	"errors"
+	"fmt"
+	"syscall"
 	"testing"
 	"time"
 
@@ -29,8 +32,11 @@ import (
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/connections"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload/failure"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/workloadtest"
 )
 
@@ -83,27 +89,54 @@ func TestDrainIsLeftToClusterAPIIfOnlyTheManagerCannotReachTheCluster(t *testing
 }
 
 // downConnections is a connection that has been given up.
-type downConnections struct{ workloadtest.Connections }
-
-func (downConnections) Health(client.ObjectKey) connections.Health {
-	return connections.Health{WasTried: true, IsDown: true}
+type downConnections struct {
+	workloadtest.Connections
+	cause error
 }
 
-func TestDrainIsLeftToClusterAPIOnlyWithoutAConnectionOrAPermission(t *testing.T) {
+func (c downConnections) Health(client.ObjectKey) connections.Health {
+	return connections.Health{WasTried: true, IsDown: true, Cause: failure.ClassOf(c.cause)}
+}
+
+// kubeconfigSecret returns the Secret of the fixture's Cluster. user is the YAML of its credentials.
+func kubeconfigSecret(user string) *corev1.Secret {
+	const kubeconfig = `{current-context: prod, contexts: [{name: prod, context: {cluster: prod, user: prod}}],
+clusters: [{name: prod, cluster: {server: "https://prod.invalid"}}], users: [{name: prod, user: %s}]}`
+	return &corev1.Secret{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "prod-kubeconfig"},
+		Data:       map[string][]byte{"value": fmt.Appendf(nil, "# A kubeconfig\n"+kubeconfig, user)},
+	}
+}
+
+func TestDrainIsLeftToClusterAPIOnlyWithoutAUsableKubeconfigOrAPermission(t *testing.T) {
+	const token, plugin = "{token: secret}", "{exec: {apiVersion: client.authentication.k8s.io/v1, command: login, interactiveMode: Never}}"
 	listFails := func(err error) func(*fixture, *Drainer) {
 		return func(f *fixture, _ *Drainer) { f.listErr = rejecting[*corev1.PodList](err) }
+	}
+	connectionFails := func(user string, err error) func(*fixture, *Drainer) {
+		return func(_ *fixture, d *Drainer) {
+			d.Nodes.Clusters.Connections = downConnections{cause: err}
+			d.Nodes.Clusters.Secrets = fake.NewFakeClient(kubeconfigSecret(user))
+		}
 	}
 	for name, row := range map[string]struct {
 		fail func(*fixture, *Drainer)
 		// cause is part of the Event. It is empty if the manager keeps the drain.
 		cause string
 	}{
-		"there is no connection":     {func(_ *fixture, d *Drainer) { d.Nodes.Clusters.Connections = downConnections{} }, "Workload cluster prod is unreachable"},
-		"Pods may not be listed":     {listFails(errForbidden), "no permission"},
-		"DaemonSets may not be read": {func(f *fixture, _ *Drainer) { f.daemonSetErr = errForbidden }, "no permission"},
-		"a list times out":           {listFails(context.DeadlineExceeded), ""},
-		"the server is overloaded":   {listFails(apierrors.NewTooManyRequests("busy", 1)), ""},
-		"the server fails":           {listFails(apierrors.NewInternalError(errors.New("etcd timed out"))), ""},
+		"the kubeconfig needs a plugin":  {connectionFails(plugin, workload.ErrKubeconfig), "exec or auth provider plugin"},
+		"the credentials are rejected":   {connectionFails(token, apierrors.NewUnauthorized("expired")), "401 Unauthorized"},
+		"a proxy denies the connection":  {connectionFails(token, errForbidden), "403 Forbidden"},
+		"the certificate is rejected":    {connectionFails(token, &tls.CertificateVerificationError{}), "certificate was rejected"},
+		"the server does not answer":     {connectionFails(token, context.DeadlineExceeded), ""},
+		"the server has lost etcd":       {connectionFails(token, apierrors.NewInternalError(errors.New("etcd timed out"))), ""},
+		"a load balancer has no backend": {connectionFails(token, syscall.ECONNREFUSED), ""},
+		"there is no route":              {connectionFails(token, syscall.EHOSTUNREACH), ""},
+		"Pods may not be listed":         {listFails(errForbidden), "no permission"},
+		"DaemonSets may not be read":     {func(f *fixture, _ *Drainer) { f.daemonSetErr = errForbidden }, "no permission"},
+		"a list times out":               {listFails(context.DeadlineExceeded), ""},
+		"the server is overloaded":       {listFails(apierrors.NewTooManyRequests("busy", 1)), ""},
+		"the server fails":               {listFails(apierrors.NewInternalError(errors.New("etcd timed out"))), ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			g, f := NewWithT(t), newFixture()
@@ -123,13 +156,15 @@ func TestDrainIsLeftToClusterAPIOnlyWithoutAConnectionOrAPermission(t *testing.T
 }
 
 func TestDrainIsLeftToClusterAPIInsteadOfTimingOutWithoutAnyEviction(t *testing.T) {
-	f := newFixture()
-	f.machine.Status.NodeRef.Name = f.node.Name
-	f.listErr = rejecting[*corev1.PodList](errForbidden)
-	conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
-	r := f.overdue()
-	r.Skips.Volumes = true
+	for _, err := range []error{errForbidden, context.DeadlineExceeded} {
+		f := newFixture()
+		f.machine.Status.NodeRef.Name = f.node.Name
+		f.listErr = rejecting[*corev1.PodList](err)
+		conditions.Set(f.cluster, metav1.Condition{Type: clusterv1.ClusterRemoteConnectionProbeCondition, Status: metav1.ConditionTrue})
+		r := f.overdue()
+		r.Skips.Volumes = true
 
-	report := f.drainer(controlPlaneMachine()).Drain(t.Context(), r)
-	NewWithT(t).Expect(report).To(And(HaveField("IsLeftToClusterAPI", true), HaveField("Loss", BeZero())))
+		report := f.drainer(controlPlaneMachine()).Drain(t.Context(), r)
+		NewWithT(t).Expect(report).To(And(HaveField("IsLeftToClusterAPI", true), HaveField("Loss", BeZero())), err.Error())
+	}
 }

@@ -50,7 +50,7 @@ type round struct {
 	failures, earlierFailures map[podKey]error
 	// isUnfinished is true if the last attempt had no time for some Pod.
 	isUnfinished bool
-	// shutOutSince is the time since which each attempt has had no connection or was forbidden, or zero.
+	// shutOutSince is the time since which each attempt has had no usable kubeconfig or was denied, or zero.
 	shutOutSince time.Time
 	isConfirmed  bool
 	// uncordonedSince is the time since which the cached Node has lacked the cordon, or zero.

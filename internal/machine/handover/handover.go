@@ -57,7 +57,7 @@ type Removal struct {
 	OfMachinePool, InRollout bool
 	// HasPreDrainHook is true if another controller must act between the deletion and the drain.
 	HasPreDrainHook bool
-	// IsCutOff is true if the manager cannot reach the Cluster, although Cluster API can.
+	// IsCutOff is true if the manager has no access to the Cluster, although Cluster API reaches it.
 	IsCutOff bool
 }
 

@@ -92,6 +92,12 @@ func isRefusal(err error) bool {
 	return slices.ContainsFunc(endings, func(ending error) bool { return errors.Is(err, ending) }) || utilnet.IsProbableEOF(err)
 }
 
+// IsDenial reports whether the credentials or a certificate were rejected. Any other class can be an outage of the cluster,
+// even a refused connection: a load balancer refuses new ones while the API server is not ready, and keeps the old ones.
+func (c Class) IsDenial() bool {
+	return c.kind == certificate || c.code == http.StatusUnauthorized || c.code == http.StatusForbidden
+}
+
 // Explain returns the problem and its remedy. secret is the name of the Cluster's kubeconfig Secret.
 func (c Class) Explain(secret string) string {
 	switch c.kind {
