@@ -64,7 +64,8 @@ type ScheduleOverrideSpec struct {
 	NodeDrainTimeout string `json:"nodeDrainTimeout,omitempty"`
 
 	// endsWithDrain makes the manager delete the override as soon as its target has no Machine left to remove, so that Bookings
-	// apply again. `kubectl 5spot stop --drain-timeout` sets it unless it gets an end time. It applies only with the state Stopped.
+	// apply again. `kubectl 5spot stop` sets it if it only limits a drain, or only removes Machines above the scheduled size.
+	// It applies only with the state Stopped.
 	// +optional
 	EndsWithDrain bool `json:"endsWithDrain,omitempty"`
 

@@ -29,6 +29,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/instants"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
@@ -161,7 +162,7 @@ func poolDemand(ctx context.Context, evaluator *schedules.Evaluator, s *snapshot
 	d.excess = decision.Excess()
 	d.undrained = decision.UndrainedReplicas()
 	d.pendingEdge = decision.PendingEdge()
-	d.excessMessage = decision.DescribeExcess()
+	d.excessMessage = ownership.DescribeExcess(p, decision)
 	d.activation, d.cleanup = decision.Edges()
 	d.nextSize = nextChangeOfPool(decision, p, owner.object)
 	if !d.suspended && !decision.AllowsSurplus() {

@@ -63,3 +63,37 @@ func TestReconcileWarnsAboutAndExpiresOverridesWithoutTarget(t *testing.T) {
 		})
 	}
 }
+
+func TestReconcileEndsAStopWithTheDrainOnlyAfterThePoolHasSeenIt(t *testing.T) {
+	until, scheme := metav1.NewTime(time.Date(2026, 12, 21, 23, 0, 0, 0, time.UTC)), runtime.NewScheme()
+	NewWithT(t).Expect(v1alpha1.AddToScheme(scheme)).To(Succeed())
+	own, shared := &v1alpha1.ActiveOverride{Until: until}, &v1alpha1.ActiveOverride{Until: metav1.NewTime(until.Add(time.Hour))}
+
+	for name, row := range map[string]struct {
+		active, ready string
+		shown         *v1alpha1.ActiveOverride
+		deleted       bool
+	}{
+		"the status predates the stop":      {v1alpha1.OutOfWindowReason, v1alpha1.PoolAboveSizeReason, nil, false},
+		"the status shows an earlier stop":  {v1alpha1.OverriddenOffReason, v1alpha1.PoolAboveSizeReason, shared, false},
+		"the Nodes are being drained":       {v1alpha1.OverriddenOffReason, v1alpha1.PoolScalingDownReason, own, false},
+		"the drain has ended":               {v1alpha1.OverriddenOffReason, v1alpha1.PoolAtSizeReason, own, true},
+		"a disabled schedule shows no stop": {v1alpha1.StoppedWhileDisabledReason, v1alpha1.PoolAtSizeReason, nil, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			sp := &v1alpha1.ScheduledPool{ObjectMeta: metav1.ObjectMeta{Name: "office"}, Status: v1alpha1.ScheduledPoolStatus{
+				Override:   row.shown,
+				Conditions: []metav1.Condition{{Type: v1alpha1.ScheduleActiveCondition, Reason: row.active}, {Type: v1alpha1.ReadyCondition, Reason: row.ready}},
+			}}
+			stop := &v1alpha1.ScheduleOverride{
+				ObjectMeta: metav1.ObjectMeta{Name: "office.scheduledpool"},
+				Spec:       v1alpha1.ScheduleOverrideSpec{State: v1alpha1.OverrideStopped, Until: until, EndsWithDrain: true},
+			}
+			r := &Reconciler{Client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(sp, stop).Build()}
+
+			g, key := NewWithT(t), client.ObjectKeyFromObject(stop)
+			g.Expect(r.Reconcile(t.Context(), ctrl.Request{NamespacedName: key})).Error().NotTo(HaveOccurred())
+			g.Expect(apierrors.IsNotFound(r.Client.Get(t.Context(), key, stop))).To(Equal(row.deleted))
+		})
+	}
+}

@@ -22,6 +22,7 @@ import (
 	"slices"
 	"time"
 
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -31,6 +32,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/object"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/overrides"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/process/lists"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 )
 
@@ -44,10 +46,24 @@ func (r *Reconciler) deleteAfterDrain(ctx context.Context, override *v1alpha1.Sc
 		return ctrl.Result{}, fmt.Errorf("reading the target of ScheduleOverride %s: %w", override.Name, err)
 	}
 
-	if slices.ContainsFunc(stopped, overrides.HasMachinesToRemove) {
+	needsOverride := func(o client.Object) bool { return overrides.HasMachinesToRemove(o) || awaitsStop(o, override) }
+	if slices.ContainsFunc(stopped, needsOverride) {
 		return ctrl.Result{RequeueAfter: drainPollInterval}, nil
 	}
 	return ctrl.Result{}, overrides.Delete(ctx, r.Client, override)
+}
+
+// awaitsStop reports whether the status of a ScheduledPool predates a stop. It then does not show that the stop removes the
+// Machines that a user has added.
+func awaitsStop(o client.Object, stop *v1alpha1.ScheduleOverride) bool {
+	sp, isPool := o.(*v1alpha1.ScheduledPool)
+	if !isPool || !schedule.IsScheduleReason(conditions.GetReason(sp, v1alpha1.ScheduleActiveCondition)) {
+		return false
+	}
+
+	shown := sp.Status.Override
+	isOwn := inputs.OverrideKey(sp).Name == stop.Name // It takes precedence over the override of a SharedSchedule.
+	return shown == nil || isOwn && !shown.Until.Equal(&stop.Spec.Until)
 }
 
 // readStopped returns the target of an override, or the objects that follow it if it is a SharedSchedule.

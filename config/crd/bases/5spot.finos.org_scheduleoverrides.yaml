@@ -75,7 +75,8 @@ spec:
               endsWithDrain:
                 description: |-
                   endsWithDrain makes the manager delete the override as soon as its target has no Machine left to remove, so that Bookings
-                  apply again. `kubectl 5spot stop --drain-timeout` sets it unless it gets an end time. It applies only with the state Stopped.
+                  apply again. `kubectl 5spot stop` sets it if it only limits a drain, or only removes Machines above the scheduled size.
+                  It applies only with the state Stopped.
                 type: boolean
               nodeDrainTimeout:
                 description: |-

@@ -210,7 +210,7 @@ func (r *Reconciler) emitScalingEvents(o *decide.Observed, d decide.Step) {
 	getsOwnBounds := hasNewBounds && d.Saved.Bounds == nil // Restoring the saved bounds removes their copy.
 	if getsOwnBounds && d.Replicas > after.Max {
 		r.Recorder.Eventf(o.Pool.Object, corev1.EventTypeWarning, pool.AboveMaximumEvent,
-			"The pool keeps %d replicas, which exceeds its restored autoscaler bounds of %s: scale it down, or raise the maximum", d.Replicas, after)
+			"The pool keeps %d replicas, which exceeds its restored autoscaler bounds of %s: raise the maximum, or %s", d.Replicas, after, ownership.HowToShrinkByHand)
 	}
 
 	if scalesToZero(o, d) && o.Pool.IsRollingOut(o.Machines) {

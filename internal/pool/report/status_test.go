@@ -57,7 +57,8 @@ func TestReadyCondition(t *testing.T) {
 			f.now, f.md.Annotations[clusterv1.PausedAnnotation] = evening, ""
 		}, "False/SchedulePaused", false},
 		{"a user scaled the pool to zero", func(f *fixture) { f.apply("2", 0) }, "False/ScaledByOthers", false},
-		{"a user scaled the pool up at night", func(f *fixture) { f.now = evening; f.apply("0", 2) }, "True/AboveScheduledSize: .*to 2, above the scheduled size of 0. Scale the pool down", false},
+		{"a user scaled the pool up at night", func(f *fixture) { f.now = evening; f.apply("0", 2) }, "True/AboveScheduledSize: .*to 2, above the scheduled size of 0. .*`kubectl 5spot stop sp/office -n team --excess`$", false},
+		{"a user scaled the pool up by day", func(f *fixture) { f.apply("2", 3) }, "True/AboveScheduledSize: .*needed, drain the surplus Nodes, .* only then lower the replicas$", false},
 		{"one of two hibernating pools is empty", func(f *fixture) {
 			f.sp.Spec.MachineDeployment, f.sp.Spec.Selector, f.sp.Spec.Inside = "", &metav1.LabelSelector{}, nil
 			f.apply("awake", 2)

@@ -17,7 +17,6 @@ limitations under the License.
 package sizing
 
 import (
-	"fmt"
 	"slices"
 
 	"k8s.io/utils/ptr"
@@ -79,15 +78,6 @@ func (g Goal) Baseline() (b Baseline) {
 		}
 	}
 	return b
-}
-
-// DescribeExcess explains the replicas above the scheduled size of a pool, or returns "".
-func (d Decision) DescribeExcess() string {
-	if d.Excess() == 0 {
-		return ""
-	}
-	return fmt.Sprintf("a user or another controller set the replicas to %d, above the scheduled size of %s. Scale the pool down if the Machines are no longer needed",
-		d.Replicas, d.Wanted)
 }
 
 // AllowsSurplus reports whether the pool may exceed its limit, because its schedules are settling or the manager

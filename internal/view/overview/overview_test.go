@@ -168,7 +168,7 @@ func TestReportShowsTheHealthAndPlanOfEachObject(t *testing.T) {
 			f.Now, f.options.Selector, f.sp.Labels = f.Now.Add(9*time.Hour), labels.Set{"a": "b"}.AsSelector(), labels.Set{"a": "b"}
 			f.reconcile(t, 0)
 			f.md.Spec.Replicas = new(int32(3))
-		}, false, `(?s)Scale the pool down.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved.* Problem or Unknown save nothing`},
+		}, false, `(?s)kubectl 5spot stop sp/.* --excess.*Problem: AboveScheduledSize 0 3 .* 180 machine-hours scheduled, 0 saved.* Problem or Unknown save nothing`},
 		{"a pool with an invalid schedule still grows", func(f *office) {
 			f.Schedule(f.md, "peak", fleetfixture.Weekdays("15:00", "16:00"), 5)
 			f.reconcile(t, 0)

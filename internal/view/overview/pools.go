@@ -37,6 +37,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/closing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/shutdown"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/ownership"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/schedules"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
@@ -169,7 +170,7 @@ func (b *builder) addPool(ctx context.Context, evaluator *schedules.Evaluator, p
 func (b *builder) compare(ctx context.Context, h *diagnosis.Hosts, p pool.Pool, cluster *clusterv1.Cluster, d sizing.Decision) {
 	h.LateEdge = d.PendingEdge()
 	h.LastTransition = lastActivation(d)
-	h.Excess = d.DescribeExcess()
+	h.Excess = ownership.DescribeExcess(p, d)
 	h.LacksNodes = p.ReadyReplicas() < d.DueNodes()
 	h.ReadyReplicas = countedReplicas(p, cluster)
 

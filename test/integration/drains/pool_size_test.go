@@ -79,6 +79,37 @@ var _ = Describe("A pool of three whose drain is blocked", func() {
 		Expect(replicas(Default)).To(BeEquivalentTo(2))
 	})
 
+	It("stays cancellable if a user follows the advice about Machines above the scheduled size", func() {
+		start("left-on")
+		sp := blocked.owner.(*v1alpha1.ScheduledPool)
+		ready := expectations.Condition(ctx, env.Client, sp, v1alpha1.ReadyCondition)
+		stop := environment.Override(sp, v1alpha1.OverrideStopped, now.Now())
+		setSchedule := func(s v1alpha1.Schedule) {
+			expectations.Edit(ctx, env.Client, sp, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Schedule = s })
+		}
+
+		By("scaling the sleeping pool up")
+		setSchedule(v1alpha1.Schedule{OnDemand: true})
+		expectations.WaitForMachines(ctx, env.Client, md, 1)
+		blocked.expectBlockedBy(database)
+		scale(2)
+		Eventually(ready).Should(HaveSuffix(v1alpha1.PoolAboveSizeReason))
+		expectations.WaitForMachines(ctx, env.Client, md, 2)
+		Eventually(ready).Should(HaveSuffix(v1alpha1.PoolAboveSizeReason))
+		advice := blocked.message(Default)
+
+		By("following the advice while a budget blocks the drain")
+		runAdvice(advice)
+		expectations.WaitForMachines(ctx, env.Client, md, 1)
+		blocked.expectBlockedBy(database)
+
+		By("following it again once the drain can end")
+		deleteBudgetOf(database)
+		runAdvice(advice, "--wait")
+		Expect(replicas(Default)).To(BeZero())
+		Eventually(expectations.Gone(ctx, env.Client, stop)).Should(BeTrue(), "the stop blocks no Booking afterwards")
+	})
+
 	It("reports that Cluster API drains after a user scales it down, and reports no loss", func() {
 		start("scaled-down")
 		closeWindow()

@@ -143,7 +143,7 @@ func largeFleetReport(t *testing.T) *overview.Report {
 		}
 	}
 	report := reportOf(t, f)
-	const message = "The pool has %d replicas, but its scheduled size is 3. The additional Machines run until the next transition: scale the pool down if they are no longer needed"
+	const message = "The pool has %d replicas, but its scheduled size is 3. The additional Machines run until the next transition: remove them if they are no longer needed"
 	for i := range 14 {
 		level := health.Warning
 		if i >= 12 {

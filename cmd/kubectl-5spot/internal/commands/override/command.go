@@ -66,7 +66,8 @@ func NewStopCommand(f cli.Factory) *cobra.Command {
 			"Without --until or --for, the override lasts until the current window closes, or the next window if none is open.\n" +
 			"If the Machine runs only because of `kubectl 5spot start`, that override is removed instead. If the Machine is\n" +
 			"already shutting down, or is already stopped for at least that long, nothing changes. If a pool is off but was\n" +
-			"scaled up by hand, it returns to its scheduled size, and no window is skipped.\n\n" +
+			"scaled up by hand, it returns to its scheduled size, and no window is skipped. With --excess, the command does\n" +
+			"only that: it fails while the pool is active or booked, and never skips a window.\n\n" +
 			"With --drain-timeout, the drain ends after that time, counted from its start, and the remaining Pods are deleted.\n" +
 			"The host goes within a minute, unless a volume is still attached. The command names these Pods. Without --until or\n" +
 			"--for, it fails unless a drain is running or due. It then skips no window, and an existing stop keeps its end.\n\n" + targetsHelp,
@@ -108,11 +109,14 @@ func timedOverrideCommand(f cli.Factory, state v1alpha1.OverrideState, cmd *cobr
 	cmd.Flags().StringVar(&o.reason, "reason", "", "Reason to record in the ScheduleOverride")
 	if state == v1alpha1.OverrideStopped {
 		cmd.Flags().Func("drain-timeout", "Limit of the drain as a `duration` from 1s to 24h. It replaces nodeDrainTimeout until the override expires", o.setDrainTimeout)
+		cmd.Flags().BoolVar(&o.onlyExcess, "excess", false, "Only remove the Machines above the scheduled size of a ScheduledPool that is off")
 	}
 	cmd.PreRunE = func(*cobra.Command, []string) error {
 		switch {
 		case o.until != "" && o.duration != 0:
 			return errors.New("specify either --until or --for, not both")
+		case o.onlyExcess && (o.hasEnd() || o.drainTimeout > 0):
+			return errors.New("--excess cannot be combined with --until, --for or --drain-timeout")
 		case !o.hasEnd() && state == v1alpha1.OverrideStarted:
 			return cli.ErrEndRequired
 		}

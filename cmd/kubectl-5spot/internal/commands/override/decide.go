@@ -39,9 +39,6 @@ const (
 	longOverride        = 31 * 24 * time.Hour
 )
 
-// excessStop is the default length of a stop for a pool that is off, but larger than scheduled.
-const excessStop = time.Hour
-
 var errNoWindowEnds = fmt.Errorf("the override has no default end time, because no current or future window of the schedule ends: %w", cli.ErrEndRequired)
 
 // overrideChange is what start, stop or resume does with one object.
@@ -97,6 +94,8 @@ type overrideOptions struct {
 	duration      time.Duration
 	// drainTimeout is zero without --drain-timeout.
 	drainTimeout time.Duration
+	// onlyExcess is true with --excess.
+	onlyExcess bool
 	// zones holds the time zones of all selected schedules, in which until is read.
 	zones scheduled.Zones
 }
@@ -122,6 +121,9 @@ func (o *overrideOptions) decide(target overrideTarget, now time.Time) (override
 	}
 	if err := o.checkEffective(target, now); err != nil {
 		return overrideChange{}, err
+	}
+	if o.onlyExcess {
+		return o.decideExcess(target, now)
 	}
 	if !o.hasEnd() && o.drainTimeout > 0 {
 		return o.decideDrainWithoutEnd(target, now)
@@ -202,14 +204,7 @@ func (o *overrideOptions) decideStopWithoutEnd(target overrideTarget, now time.T
 		change.details = []string{"This skips the rest of the running Bookings, and does not cancel the next window."}
 		return change, nil
 	case !on && target.hasExcess(now):
-		end := instants.Earliest(now.Add(excessStop), state.Until)
-		if target.hasOwnOverride(now) {
-			end = target.Override.Spec.Until.Time
-		}
-		change := o.replaceOverride(target, now, end, longOverride)
-		change.details = []string{"This removes the Machines above the scheduled size, and does not cancel the next window. " +
-			"Until the override expires " + plan.When(end) + ", Bookings do not start the pools of this schedule."}
-		return change, nil
+		return o.removeExcess(target, now), nil
 	case plan.At(now).Reason == v1alpha1.OverriddenOffReason:
 		plan = target.Compile(nil, nil) // Do not skip the first window after a stop of the SharedSchedule.
 	}

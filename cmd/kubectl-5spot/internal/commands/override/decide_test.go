@@ -38,6 +38,7 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/pool/sizing"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
+	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/environment"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/plugintest"
 )
 
@@ -122,6 +123,7 @@ func TestDecideOverride(t *testing.T) {
 	start := func(until string) decideFunc { return (&overrideOptions{state: started, until: until}).decide }
 	stop := func(until string) decideFunc { return (&overrideOptions{state: stopped, until: until}).decide }
 	stopForAnHour := (&overrideOptions{state: stopped, duration: time.Hour}).decide
+	stopExcess := (&overrideOptions{state: stopped, onlyExcess: true}).decide
 	noon, evening, inTwoWeeks := monday(12, 0), monday(18, 10), monday(14*24, 0)
 	always := v1alpha1.Schedule{DaysOfWeek: []string{"mon-sun"}, HoursOfDay: []string{"0-23"}}
 	exceptEaster, missingList := always, officeHours().Spec
@@ -166,6 +168,11 @@ func TestDecideOverride(t *testing.T) {
 			},
 			Status: v1alpha1.ScheduledPoolStatus{Conditions: []metav1.Condition{{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: reason}}},
 		}})}
+	}
+	bookedPool := func(from time.Time) overrideTarget {
+		target := pool(v1alpha1.PoolAboveSizeReason)
+		target.booked = []*v1alpha1.Booking{environment.Booking("c", "late", from, monday(25, 0))}
+		return target
 	}
 
 	for _, row := range []struct {
@@ -214,7 +221,14 @@ func TestDecideOverride(t *testing.T) {
 		{"stop until a distant holiday", stop(""), officeTarget(withSchedule(exceptEaster)), noon, `Stopped until Mar 26 00:00\n.*\n.*\nWarning: the override lasts 94d, .*`},
 		{"stop if always on", stop(""), officeTarget(withSchedule(always)), noon, `error: the override has no default end time, .*`},
 		{"stop at night removes a pool's excess without skipping the next window", stop(""), pool(v1alpha1.PoolAboveSizeReason), monday(23, 0),
-			`Stopped until Dec 22 00:00\noff until Tue 2026-12-22 09:00 UTC.*\n.*\nThis removes the Machines above the scheduled size, .* expires .*, Bookings do not start .*`},
+			`Stopped until Dec 22 00:00\noff until Tue 2026-12-22 09:00 UTC.*\n.*\nThis removes the Machines above the scheduled size, .*\nNew Bookings have no effect until the drain has ended.*`},
+		{"stop the excess at night", stopExcess, pool(v1alpha1.PoolAboveSizeReason), monday(23, 0), `(?s)Stopped until Dec 22 00:00\n.*until the drain has ended.*`},
+		{"stop an excess that is gone", stopExcess, pool(v1alpha1.PoolAtSizeReason), monday(23, 0), `(?s)Stopped until Dec 22 00:00\n.*does not cancel the next window.*`},
+		{"stop the excess shortly before a window", stopExcess, pool(v1alpha1.PoolAboveSizeReason), monday(8, 30), `(?s)Stopped until Dec 21 09:00\n.*`},
+		{"stop the excess shortly before a Booking", stopExcess, bookedPool(monday(23, 20)), monday(23, 0), `(?s)Stopped until Dec 21 23:20\n.*`},
+		{"stop the excess during a Booking", stopExcess, bookedPool(evening), monday(23, 0), `error: the ScheduledPool is active or booked.*`},
+		{"stop the excess in a window", stopExcess, pool(v1alpha1.PoolAboveSizeReason), noon, `error: the ScheduledPool is active or booked.*`},
+		{"stop the excess of a host", stopExcess, officeTarget(), evening, `error: --excess applies only to a ScheduledPool.*`},
 		{"stop on demand", stop(""), officeTarget(onDemand), noon, `keep\nunchanged, already off indefinitely.*`},
 
 		{"resume during an upgrade with versionSkewPolicy Wait", decideResume, officeTarget(upgrading(v1alpha1.VersionSkewPolicyWait), withOverride(stopped, evening)), noon,

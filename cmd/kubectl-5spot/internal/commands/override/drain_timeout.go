@@ -96,8 +96,13 @@ func (o *overrideOptions) decideDrainWithoutEnd(target overrideTarget, now time.
 	change := o.replaceOverride(target, now, end, longOverride)
 	change.override.Spec.EndsWithDrain = true
 	change.summary = "limited the drain. The schedule is " + change.summary
-	change.details = []string{"This does not cancel the next window.", "New Bookings have no effect until the drain has ended. The override expires " + plan.When(end) + " at the latest."}
+	change.details = []string{"This does not cancel the next window.", describeEndWithDrain(plan, end)}
 	return change, nil
+}
+
+// describeEndWithDrain describes an override that has endsWithDrain.
+func describeEndWithDrain(plan *schedule.Plan, latest time.Time) string {
+	return "New Bookings have no effect until the drain has ended. The override expires " + plan.When(latest) + " at the latest."
 }
 
 // timeAroundDrain returns the time that a removal can need before and after its drain.

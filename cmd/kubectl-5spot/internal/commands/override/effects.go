@@ -47,6 +47,7 @@ type overrideEffects struct {
 // effectsOf predicts what the controllers do after a change.
 func (t overrideTarget) effectsOf(change overrideChange, now time.Time) overrideEffects {
 	t.getsDrainTimeout = change.override != nil && change.override.Spec.NodeDrainTimeout != ""
+	t.endsWithDrain = change.override != nil && change.override.Spec.EndsWithDrain
 	if t.Ref.Kind != kinds.SharedSchedule {
 		return t.effectsOfPlan(t.PlanWith(change.override), now)
 	}
@@ -64,6 +65,7 @@ func (t overrideTarget) effectsOf(change overrideChange, now time.Time) override
 		default:
 			member.isBeingStopped = t.isBeingStopped
 			member.getsDrainTimeout = t.getsDrainTimeout
+			member.endsWithDrain = t.endsWithDrain
 			effects := member.effectsOfPlan(plan, now)
 			all.details = append(all.details, strings.Join(slices.Insert(effects.details, 0, name+" is "+describeState(plan, now)+"."), " "))
 			all.goals = append(all.goals, effects.goals...)

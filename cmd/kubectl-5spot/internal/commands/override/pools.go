@@ -61,6 +61,7 @@ func (t overrideTarget) pausedPools() (paused []string) {
 func (t overrideTarget) goalFor(state schedule.State) goal {
 	g := goal{ref: t.Ref, on: state.Wants == schedule.On, overridden: schedule.Overridden(state.Reason) || isSwitchedOff(state)}
 	g.isTerminating = state.Reason == v1alpha1.DeletingReason
+	g.endsWithDrain = t.endsWithDrain
 	if sp, ok := t.Object.(*v1alpha1.ScheduledPool); ok && t.poolsErr != nil {
 		g.replicaLimit = sizing.SizeOf(sp.Spec.Outside).Max * ptr.Deref(sp.Status.Pools, 0)
 	}

@@ -44,6 +44,8 @@ type overrideTarget struct {
 	isBeingStopped bool
 	// getsDrainTimeout is true if the new override limits the drain.
 	getsDrainTimeout bool
+	// endsWithDrain is true if the manager deletes the new override after the drain.
+	endsWithDrain bool
 	// followsChangedShared is true if the command has already changed the SharedSchedule in spec.schedule.ref.
 	followsChangedShared bool
 	// pools holds the pools of a ScheduledPool after [overrideTarget.readPools], unless poolsErr is set.

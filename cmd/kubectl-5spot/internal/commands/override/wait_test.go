@@ -165,6 +165,17 @@ func TestGoalOfAStopOfADisabledPoolIsReachedOnlyAtItsSize(t *testing.T) {
 	}
 }
 
+func TestGoalOfAStopThatEndsWithItsDrainIsReachedWithoutTheOverride(t *testing.T) {
+	stopped := overrideTarget{endsWithDrain: true}.goalFor(schedule.State{Wants: schedule.Off, Reason: v1alpha1.OverriddenOffReason})
+	for reason, want := range map[string]bool{v1alpha1.PoolAboveSizeReason: false, v1alpha1.PoolScalingDownReason: false, v1alpha1.PoolAtSizeReason: true} {
+		sp := &v1alpha1.ScheduledPool{Status: v1alpha1.ScheduledPoolStatus{Conditions: []metav1.Condition{
+			{Type: v1alpha1.ReadyCondition, Status: metav1.ConditionTrue, Reason: reason},
+			{Type: v1alpha1.ScheduleActiveCondition, Status: metav1.ConditionFalse, Reason: v1alpha1.OutOfWindowReason},
+		}}}
+		NewWithT(t).Expect(stopped.reached(sp)).To(Equal(want), reason)
+	}
+}
+
 func TestGoalOfAStartOfAPoolIgnoresAHostThatIsStillBeingDeleted(t *testing.T) {
 	started := goal{on: true, overridden: true, replicaLimit: 3}
 	for name, row := range map[string]struct {
