@@ -67,6 +67,10 @@ type input struct {
 	cluster string
 	timeout timeoutSource
 	prepare func(host)
+	// sendsHeartbeats is needed in a Cluster with kube-controller-manager. A heartbeat would undo loseContact.
+	sendsHeartbeats bool
+	// describe replaces host.state if it is set.
+	describe func(host, Gomega) string
 	// reaches is the state at which each drain ends or waits, in the form of host.state.
 	reaches string
 	// clusterAPIReaches is set if Cluster API's drain differs, and because gives the reason.
@@ -212,15 +216,19 @@ type contender struct {
 	host host
 }
 
-// comparedHost sends no heartbeat that would undo loseContact.
-var comparedHost = infrav1.HostMachineSpec{Simulated: infrav1.SimulatedMachine{HeartbeatInterval: &metav1.Duration{Duration: time.Hour}}}
+func (in input) hostSpec() (spec infrav1.HostMachineSpec) {
+	if !in.sendsHeartbeats {
+		spec.Simulated.HeartbeatInterval = &metav1.Duration{Duration: time.Hour}
+	}
+	return spec
+}
 
-const comparedTemplates = "compared"
+func (in input) templates() string { return "compared-" + in.name }
 
 func (in input) onHost() *contender {
 	GinkgoHelper()
 	sm := environment.ScheduledMachine(cmp.Or(in.cluster, withControlPlane), "compared-host-"+in.name)
-	sm.Spec.InfrastructureSpec.Spec.Raw = mustMarshal(comparedHost)
+	sm.Spec.InfrastructureSpec.Spec.Raw = mustMarshal(in.hostSpec())
 	sm.Spec.NodeDrainTimeout = ""
 	switch in.timeout {
 	case inSchedule:
@@ -233,7 +241,7 @@ func (in input) onHost() *contender {
 
 func (in input) createPool(name string, hasOwnTimeout bool) *clusterv1.MachineDeployment {
 	GinkgoHelper()
-	md := environment.MachineDeployment(cmp.Or(in.cluster, withControlPlane), name, comparedTemplates, 1)
+	md := environment.MachineDeployment(cmp.Or(in.cluster, withControlPlane), name, in.templates(), 1)
 	if hasOwnTimeout {
 		md.Spec.Template.Spec.Deletion.NodeDrainTimeoutSeconds = new(int32(comparedTimeout.Seconds()))
 	}
@@ -273,6 +281,10 @@ func (c *contender) isPlain() bool { return c.owner == client.Object(c.pool) }
 
 // state is like host.state. It also shows if the manager has given its drain away, which could then not be cancelled.
 func (c *contender) state(g Gomega) string {
+	if c.describe != nil {
+		return c.describe(c.host, g)
+	}
+
 	state := c.host.state(g)
 	if !c.isPlain() && strings.HasPrefix(state, "host runs") && c.host.machine(g).DeletionTimestamp != nil {
 		return state + ", under Cluster API's drain"
@@ -348,31 +360,38 @@ func addDrainOrder() {
 	expectations.Create(ctx, env.Client, rule)
 }
 
-// All hosts close together, so that they share their waits.
-var _ = It("The drains of a host and of a pool treat each input as Cluster API's does, or differ for a stated reason", func() {
-	addDrainOrder()
-	addSlowWebhook()
-	slowDown := addSlowCluster()
-	Expect(env.AddMachineTemplates(ctx, comparedTemplates, comparedHost)).To(Succeed())
+// comparison has a host, a scheduled pool and a plain pool for each input.
+type comparison []*contender
 
+func startComparison(inputs ...input) (all comparison) {
+	GinkgoHelper()
 	By("starting the hosts")
-	var contenders []*contender
 	for _, in := range inputs {
 		Expect(in.because == "").To(Equal(in.clusterAPIReaches == ""), "the input %s needs a reason exactly if it has a difference", in.name)
-		contenders = append(contenders, in.onHost(), in.onScheduledPool(), in.onPlainPool())
+		Expect(env.AddMachineTemplates(ctx, in.templates(), in.hostSpec())).To(Succeed())
+		all = append(all, in.onHost(), in.onScheduledPool(), in.onPlainPool())
 	}
-	for _, c := range contenders {
+
+	for _, c := range all {
 		c.awaitNode()
 		c.prepare(c.host)
 	}
+	return all
+}
 
+// close closes all hosts together, so that they share their waits.
+func (all comparison) close() {
+	GinkgoHelper()
 	By("draining them")
-	slowDown()
-	for _, c := range contenders {
+	for _, c := range all {
 		c.close()
 	}
+}
+
+func (all comparison) expectStates() {
+	GinkgoHelper()
 	unexpected := func(g Gomega) (failures []string) {
-		for _, c := range contenders {
+		for _, c := range all {
 			if state := c.state(g); state != c.reaches {
 				failures = append(failures, fmt.Sprintf("%s: got %q, want %q", c.host, state, c.reaches))
 			}
@@ -381,14 +400,30 @@ var _ = It("The drains of a host and of a pool treat each input as Cluster API's
 	}
 	Eventually(unexpected).WithPolling(2 * time.Second).Should(BeEmpty())
 	Consistently(unexpected, closing.PollInterval+time.Second, 2*time.Second).Should(BeEmpty())
+}
 
+func (all comparison) release() {
+	GinkgoHelper()
 	By("ending their waits")
-	for _, c := range contenders {
+	for _, c := range all {
 		if c.release != nil {
 			c.release(c.host)
 		}
 	}
-	for _, c := range contenders {
+
+	for _, c := range all {
 		Eventually(c.host.state).Should(HavePrefix("host deleted"), string(c.host))
 	}
+}
+
+var _ = It("The drains of a host and of a pool treat each input as Cluster API's does, or differ for a stated reason", func() {
+	addDrainOrder()
+	addSlowWebhook()
+	slowDown := addSlowCluster()
+
+	all := startComparison(inputs...)
+	slowDown()
+	all.close()
+	all.expectStates()
+	all.release()
 })

@@ -41,6 +41,9 @@ const (
 	KeepMountsLabel = "example.com/keeps-mounts"
 )
 
+// FailsOnSignalLabel marks a Pod whose containers exit with an error when they are stopped.
+const FailsOnSignalLabel = "example.com/fails-on-signal"
+
 // podInformer watches the cluster's Pods, so that the fleet can remove terminating Pods as a kubelet does. Otherwise, a drain would never finish.
 func (f *fleet) podInformer() (toolscache.Indexer, toolscache.Controller) {
 	assigned := func(o *metav1.ListOptions) { o.FieldSelector = "spec.nodeName!=" }
@@ -142,7 +145,12 @@ func (f *fleet) endPod(ctx context.Context, i item) {
 // removes the Pod.
 func stopUnmountAndRemove(ctx context.Context, pods typedcorev1.PodInterface, pod *corev1.Pod) error {
 	if pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed {
-		stopped := fmt.Appendf(nil, `{"metadata":{"uid":%q},"status":{"phase":"Succeeded","conditions":[{"type":"Ready","status":"False"}]}}`, pod.UID)
+		phase := corev1.PodSucceeded
+		if metav1.HasLabel(pod.ObjectMeta, FailsOnSignalLabel) {
+			phase = corev1.PodFailed
+		}
+
+		stopped := fmt.Appendf(nil, `{"metadata":{"uid":%q},"status":{"phase":%q,"conditions":[{"type":"Ready","status":"False"}]}}`, pod.UID, phase)
 		if _, err := pods.Patch(ctx, pod.Name, types.StrategicMergePatchType, stopped, metav1.PatchOptions{}, "status"); err != nil {
 			return err
 		}
