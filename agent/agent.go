@@ -59,6 +59,10 @@ const (
 	// exist on a node would create it or fail.
 	NodeRoot = names.NodeRoot
 
+	// UninstallVariable is the environment variable that is "true" in the agents of an uninstall. It is not a flag,
+	// because a custom agent that was built earlier would reject an unknown flag.
+	UninstallVariable = "AETHER_UNINSTALL"
+
 	// RunDir holds the state that must not survive a reboot: the agent's socket and the files that record
 	// which Pods the agent has set up.
 	RunDir = "/run/aether"

@@ -25,6 +25,9 @@ const (
 	// AgentUnchainedEvent means that new Pods on the Node do not go through the Aether CNI plugin. The
 	// message gives the cause. The agent is not Ready until the cause is fixed.
 	AgentUnchainedEvent = "AgentUnchained"
+	// MeshNotReadyEvent means that the mesh of a custom agent has not been ready on the Node for 30 seconds. The
+	// message gives the cause. The agent is not Ready until the mesh is.
+	MeshNotReadyEvent = "MeshNotReady"
 	// PodsBypassedEvent means that some Pods on the Node were not set up by the Aether CNI plugin, usually
 	// because they started before it was available. The agent keeps one such Event up to date. It includes the Pods
 	// that tolerate the startup taint.

@@ -313,7 +313,9 @@ func TestUninstallReplacesAgentsAndRemovesGuard(t *testing.T) {
 	g.Expect(wasPod.Containers[0].VolumeMounts).To(ContainElement(HaveField("MountPath", criconfig.RunDir), &agentsRunMount))
 	g.Expect(isPod.InitContainers[0].VolumeMounts).To(ConsistOf(append(wasPod.InitContainers[0].VolumeMounts, agentsRunMount)))
 	g.Expect(isPod.Volumes).To(ConsistOf(wasPod.Volumes), "only the order may differ")
+	g.Expect(isPod.Containers[0].Env).To(ConsistOf(append(wasPod.Containers[0].Env, corev1.EnvVar{Name: agent.UninstallVariable, Value: "true"})))
 
+	wasPod.Containers[0].Env = isPod.Containers[0].Env
 	wasPod.InitContainers[0].VolumeMounts = isPod.InitContainers[0].VolumeMounts
 	wasPod.Volumes = isPod.Volumes
 	was.Spec.UpdateStrategy = is.Spec.UpdateStrategy

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package readiness serves the agent's readiness and liveness probes.
+// Package readiness serves the agent's readiness and liveness probes, and follows the readiness of a custom mesh.
 package readiness
 
 import (
@@ -26,15 +26,15 @@ import (
 )
 
 // Handler serves /readyz and /healthz, and reports the cause of a failure in the response body.
-// /readyz requires that the agent serves CNI requests (server) and that aether-cni is in the CNI
-// configuration (chain). /healthz checks only the CNI server: restarting the agent cannot fix a CNI
-// configuration, and no Pod can start during the restart.
-func Handler(server func(context.Context) error, chain func() error) http.Handler {
+// /readyz requires that the agent serves CNI requests (server), that aether-cni is in the CNI
+// configuration (chain), and that the mesh is ready. /healthz checks only the CNI server: restarting the
+// agent fixes neither a CNI configuration nor a mesh that waits, and no Pod can start during the restart.
+func Handler(server func(context.Context) error, chain, mesh func() error) http.Handler {
 	mux := http.NewServeMux()
 	checkServer := func(r *http.Request) error { return server(r.Context()) }
 	mux.Handle("GET /healthz", healthz.CheckHandler{Checker: checkServer})
 	mux.Handle("GET /readyz", healthz.CheckHandler{Checker: func(r *http.Request) error {
-		return errors.Join(checkServer(r), chain())
+		return errors.Join(checkServer(r), chain(), mesh())
 	}})
 	return mux
 }

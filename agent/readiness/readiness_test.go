@@ -28,25 +28,26 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/readiness"
 )
 
-func TestProbesReflectServerAndConfigHealth(t *testing.T) {
+func TestProbesReflectTheServerTheConfigurationAndTheMesh(t *testing.T) {
 	silent, unchained := errors.New("no agent answers"), errors.New("unchained for 3m0s")
 	for _, row := range []struct {
-		name            string
-		server, chain   error
-		readyz, healthz int
+		name                string
+		server, chain, mesh error
+		readyz, healthz     int
 	}{
-		{"healthy", nil, nil, http.StatusOK, http.StatusOK},
-		{"the conflist is broken: not ready, and alive", nil, unchained, http.StatusInternalServerError, http.StatusOK},
-		{"the server does not respond", silent, nil, http.StatusInternalServerError, http.StatusInternalServerError},
+		{"healthy", nil, nil, nil, http.StatusOK, http.StatusOK},
+		{"the conflist is broken: not ready, and alive", nil, unchained, nil, http.StatusInternalServerError, http.StatusOK},
+		{"the mesh waits: not ready, and alive", nil, nil, errors.New("no identity"), http.StatusInternalServerError, http.StatusOK},
+		{"the server does not respond", silent, nil, nil, http.StatusInternalServerError, http.StatusInternalServerError},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			g := NewWithT(t)
-			handler := readiness.Handler(func(context.Context) error { return row.server }, func() error { return row.chain })
+			handler := readiness.Handler(func(context.Context) error { return row.server }, func() error { return row.chain }, func() error { return row.mesh })
 			for path, want := range map[string]int{"/readyz": row.readyz, "/healthz": row.healthz} {
 				answer := httptest.NewRecorder()
 				handler.ServeHTTP(answer, httptest.NewRequest(http.MethodGet, path, http.NoBody))
 				g.Expect(answer.Code).To(Equal(want), path)
-				if err := errors.Join(row.server, row.chain); want != http.StatusOK {
+				if err := errors.Join(row.server, row.chain, row.mesh); want != http.StatusOK {
 					g.Expect(answer.Body.String()).To(ContainSubstring(err.Error()), path)
 				}
 			}

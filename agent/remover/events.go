@@ -34,13 +34,15 @@ const (
 	minProblemDuration = 3 * time.Second
 )
 
-// Teller emits Warnings on the Node while new Pods do not go through aether-cni. The kubelet's Event for the failed
+// Teller emits Warnings on the Node while a problem keeps the agent from being Ready. The kubelet's Event for the failed
 // readiness probe has only the HTTP status code, not the cause.
 type Teller struct {
 	// Client reads through the manager's cache; see ManagerOptions.
 	Client client.Reader
 	// Node is the Node's name.
 	Node string
+	// Reason is the reason of the Events.
+	Reason string
 	// Look describes the current problem, or returns an empty string if there is none. It is called every second.
 	Look func() string
 	// Recorder emits Events on the Node.
@@ -91,5 +93,5 @@ func (t *Teller) poll(ctx context.Context, now time.Time) {
 	}
 
 	t.emittedAt = now
-	t.Recorder.Event(node, corev1.EventTypeWarning, agent.AgentUnchainedEvent, "Pods on this Node do not go through Aether: "+problem)
+	t.Recorder.Event(node, corev1.EventTypeWarning, t.Reason, problem)
 }

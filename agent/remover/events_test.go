@@ -34,7 +34,7 @@ func TestTellerReportsAPersistentProblemOnce(t *testing.T) {
 	wrong := ""
 	teller := &Teller{
 		Client: fake.NewClientBuilder().WithObjects(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: "a"}}).Build(),
-		Node:   "a", Recorder: events, Look: func() string { return wrong },
+		Node:   "a", Reason: "AgentUnchained", Recorder: events, Look: func() string { return wrong },
 	}
 	now := time.Now()
 	pass := func(seconds int) {
@@ -52,7 +52,7 @@ func TestTellerReportsAPersistentProblemOnce(t *testing.T) {
 
 	wrong = "00-single.conf is in the way"
 	pass(4)
-	const want = "Warning AgentUnchained Pods on this Node do not go through Aether: 00-single.conf is in the way"
+	const want = "Warning AgentUnchained 00-single.conf is in the way"
 	g.Expect(events.Events).To(Receive(Equal(want)))
 	pass(1799)
 	g.Expect(events.Events).To(BeEmpty())

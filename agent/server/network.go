@@ -42,6 +42,16 @@ type Network interface {
 	Detach(ctx context.Context, a socket.Attachment) error
 }
 
+// NodeReadiness is an optional addition to a [Network]. Without it, the Network counts as ready.
+type NodeReadiness interface {
+	// NodeReady returns an error while the Network cannot attach any Pod on this Node, for example until it has its
+	// identity. The agent is then alive but not Ready, so its Node keeps or gets the startup taint. The Network's
+	// other methods are still called.
+	//
+	// The agent calls NodeReady about once a second, one call at a time. A call that takes more than 5 seconds has failed.
+	NodeReady(ctx context.Context) error
+}
+
 // Verify is the default Network. It changes nothing, and only checks that the preceding CNI plugins
 // gave the Pod an IP address.
 type Verify struct{}

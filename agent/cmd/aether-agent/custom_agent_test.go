@@ -28,16 +28,22 @@ import (
 	. "github.com/onsi/gomega"
 )
 
-// readersCode is the function that the page leaves to its reader.
-const readersCode = "\nfunc redirect(ctx context.Context, netns, interfaceName, namespace string) error { return nil }\n"
+// readersCode has the functions that the page leaves to its reader.
+const readersCode = `package main
 
-// The test follows steps 2 and 3 of "Build a custom Aether agent" in an overlay, which changes no file.
+import "context"
+
+func redirect(ctx context.Context, netns, interfaceName, namespace string) error { return nil }
+func hasIdentity() bool { return true }
+`
+
+// The test adds the files of "Build a custom Aether agent", and follows its step 3, in an overlay, which changes no file.
 func TestDocumentedCustomAgentCompiles(t *testing.T) {
 	g := NewWithT(t)
 	page, err := os.ReadFile("../../../docs/development/aether.md")
 	g.Expect(err).NotTo(HaveOccurred())
-	example := regexp.MustCompile("(?s)```go\n *// agent/cmd/aether-agent/(\\S+)\n(.*?)```").FindStringSubmatch(string(page))
-	g.Expect(example).NotTo(BeNil(), "the page has no Go file for this directory")
+	examples := regexp.MustCompile("(?s)```go\n *// agent/cmd/aether-agent/(\\S+)\n(.*?)```").FindAllStringSubmatch(string(page), -1)
+	g.Expect(examples).To(HaveLen(2), "the page has one Go file for the mesh, and one for its readiness")
 	field := regexp.MustCompile("set `(.*)` in the `app.Agent`").FindStringSubmatch(string(page))
 	g.Expect(field).NotTo(BeNil(), "the page names no field of app.Agent")
 
@@ -46,10 +52,15 @@ func TestDocumentedCustomAgentCompiles(t *testing.T) {
 	const literal = "app.Agent{"
 	g.Expect(strings.Count(string(program), literal)).To(Equal(1))
 
-	overlay := writeOverlay(t, map[string]string{
-		example[1]: example[2] + readersCode,
-		"main.go":  strings.Replace(string(program), literal, literal+field[1]+",", 1),
-	})
+	files := map[string]string{
+		"reader.go": readersCode,
+		"main.go":   strings.Replace(string(program), literal, literal+field[1]+",", 1),
+	}
+	for _, example := range examples {
+		files[example[1]] = example[2]
+	}
+
+	overlay := writeOverlay(t, files)
 	// With -export, go list compiles the package, but does not spend the time to link it.
 	output, err := exec.CommandContext(t.Context(), "go", "list", "-export", "-overlay", overlay, ".").CombinedOutput()
 	g.Expect(err).NotTo(HaveOccurred(), "%s", output)

@@ -23,6 +23,10 @@ spec:
       containers:
       - name: aether-agent
         args: [--cni-conflist-reassert=false]
+        # The agent must become Ready and remove the startup taint, even if its mesh is broken or gone.
+        env:
+        - name: AETHER_UNINSTALL
+          value: "true"
       # This entry merges with the base's volume. If a patch has removed that volume, the entry defaults to an
       # emptyDir, so that the DaemonSet stays valid.
       volumes:

@@ -129,8 +129,10 @@ func (h *host) answers(ctx context.Context) error {
 }
 
 // ready calls the readiness probe. An error contains the response.
-func (h *host) ready() error {
-	response, err := http.Get("http://" + h.HealthAddress + "/readyz")
+func (h *host) ready() error { return h.probe("/readyz") }
+
+func (h *host) probe(path string) error {
+	response, err := http.Get("http://" + h.HealthAddress + path)
 	if err != nil {
 		return err
 	}

@@ -22,6 +22,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"os"
 	"time"
 
 	"github.com/go-logr/logr"
@@ -63,7 +64,8 @@ type Agent struct {
 	// NodeConflists and NodePlugins are the host paths of the CNI configuration directory and the CNI
 	// binary directory. They are shown in messages and compared with the container runtime's settings.
 	NodeConflists, NodePlugins string
-	// Network configures each Pod's networking. It defaults to server.Verify.
+	// Network configures each Pod's networking. It defaults to server.Verify. If it implements
+	// server.NodeReadiness, the agent is Ready only while the Network is.
 	Network server.Network
 	// Reassert enables restoring aether-cni in the CNI configuration. If it is false, a configuration
 	// without aether-cni affects neither readiness nor the startup taint.
@@ -94,7 +96,14 @@ func (a *Agent) Run(ctx context.Context) error {
 	}
 	defer metrics.Registry.Unregister(chained)
 
-	gate := []remover.Condition{{Name: "the agent is serving CNI requests", Met: cni.Ready}}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	mesh := readiness.WatchMesh(ctx, a.meshCheck(), a.Log.WithName("mesh"))
+
+	gate := []remover.Condition{
+		{Name: "the agent is serving CNI requests", Met: cni.Ready},
+		{Name: "the mesh is ready", Met: func(context.Context) error { return mesh.Ready() }},
+	}
 	chain := func() error { return nil }
 	if a.Reassert {
 		steady := a.withHostPaths(keeper.Steady)
@@ -102,7 +111,7 @@ func (a *Agent) Run(ctx context.Context) error {
 		chain = a.withHostPaths(keeper.Ready)
 	}
 
-	mgr, err := a.newManager(ctx, gate, chain, cni)
+	mgr, err := a.newManager(ctx, gate, chain, mesh, cni)
 	if err != nil {
 		return err
 	}
@@ -113,7 +122,7 @@ func (a *Agent) Run(ctx context.Context) error {
 	}
 
 	probes := &manager.Server{Name: "probes", Listener: health, Server: &http.Server{
-		Handler: readiness.Handler(cni.Ready, chain), ReadHeaderTimeout: 10 * time.Second,
+		Handler: readiness.Handler(cni.Ready, chain, mesh.Ready), ReadHeaderTimeout: 10 * time.Second,
 	}}
 
 	group, ctx := errgroup.WithContext(ctx)
@@ -131,8 +140,17 @@ func (a *Agent) Run(ctx context.Context) error {
 	return group.Wait()
 }
 
+// meshCheck returns the Network's own check, or nil if it has none. An uninstall does not wait for a mesh that it removes.
+func (a *Agent) meshCheck() func(context.Context) error {
+	network, hasCheck := a.Network.(server.NodeReadiness)
+	if !hasCheck || os.Getenv(agent.UninstallVariable) == "true" {
+		return nil
+	}
+	return network.NodeReady
+}
+
 // newManager creates the manager that removes the startup taint, emits Events and serves metrics.
-func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, cni *server.Server) (ctrl.Manager, error) {
+func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain func() error, mesh *readiness.Mesh, cni *server.Server) (ctrl.Manager, error) {
 	options := remover.ManagerOptions(a.Node, a.Pod)
 	options.Logger = a.Log
 	options.Metrics = metricsserver.Options{BindAddress: a.metricsAddress(ctx), ListenConfig: reusePort}
@@ -144,16 +162,20 @@ func (a *Agent) newManager(ctx context.Context, gate []remover.Condition, chain 
 	// Use the core Events API. The events.k8s.io recorder merges a Node's Events into a series and
 	// keeps only the first message.
 	recorder := mgr.GetEventRecorderFor(agent.Name)
-	unchained := &remover.Teller{Client: mgr.GetClient(), Node: a.Node, Recorder: recorder, Clock: clock.RealClock{}, Look: func() string {
+	newTeller := func(reason string, look func() string) *remover.Teller {
+		return &remover.Teller{Client: mgr.GetClient(), Node: a.Node, Recorder: recorder, Clock: clock.RealClock{}, Reason: reason, Look: look}
+	}
+	unchained := newTeller(agent.AgentUnchainedEvent, func() string {
 		if err := chain(); err != nil {
-			return err.Error()
+			return "Pods on this Node do not go through Aether: " + err.Error()
 		}
 		return ""
-	}}
+	})
+	unreadyMesh := newTeller(agent.MeshNotReadyEvent, mesh.Warning)
 	bypassed := &bypassReporter{client: mgr.GetClient(), node: a.Node, log: a.Log, find: func(ctx context.Context) bypassedPods {
 		return a.findBypassedPods(ctx, cni)
 	}}
-	for _, reporter := range []manager.Runnable{unchained, bypassed} {
+	for _, reporter := range []manager.Runnable{unchained, unreadyMesh, bypassed} {
 		if err := mgr.Add(reporter); err != nil {
 			return nil, fmt.Errorf("setting up Node Event reporting: %w", err)
 		}

@@ -17,6 +17,8 @@ limitations under the License.
 package app
 
 import (
+	"context"
+	"errors"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -33,6 +35,7 @@ import (
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/conflist"
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent/server"
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent/socket"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/harness/workdir"
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/timeouts"
@@ -131,6 +134,22 @@ func TestAgentAddsNoEntryIfTheRuntimeUsesAnotherBinaryDirectory(t *testing.T) {
 	n.Expect(os.Remove(filepath.Join(n.Plugins, "bridge"))).To(Succeed())
 	n.start()
 	n.Consistently(n.conflist, "500ms").Should(Equal(unchained))
+}
+
+type brokenMesh struct{ server.Verify }
+
+func (brokenMesh) NodeReady(context.Context) error { return errors.New("no identity") }
+
+func TestAgentAsksOnlyAMeshThatHasTheMethodAndIsNotBeingUninstalled(t *testing.T) {
+	g := NewWithT(t)
+	t.Setenv(agent.UninstallVariable, "")
+	g.Expect((&Agent{}).meshCheck()).To(BeNil())
+	g.Expect((&Agent{Network: server.Verify{}}).meshCheck()).To(BeNil())
+	broken := &Agent{Network: brokenMesh{}}
+	g.Expect(broken.meshCheck()(t.Context())).To(MatchError("no identity"))
+
+	t.Setenv(agent.UninstallVariable, "true")
+	g.Expect(broken.meshCheck()).To(BeNil(), "a broken mesh would keep the uninstall from removing the taint")
 }
 
 func TestHostDir(t *testing.T) {
