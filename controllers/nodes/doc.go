@@ -22,7 +22,7 @@ limitations under the License.
 //   - The host_ files read a ScheduledMachine, and write its status.
 //   - The pool_ files read a pool, the ClusterClass variable and the Machine's annotations, and report on the Machine.
 //
-// Both build a [decide.Input]. [decide.For] plans the changes from the cached Node, and write in write.go sends them:
+// Both build a [decide.Input]. In write.go, reconcile lets [decide.For] plan the changes from the cached Node, and write sends them:
 //
 //   - A declared taint is added or removed by a server-side apply, together with the record of its ownership. The rules are in
 //     internal/taints/rules.go.

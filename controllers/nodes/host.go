@@ -19,6 +19,7 @@ package nodes
 import (
 	"context"
 	"errors"
+	"fmt"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -106,7 +107,7 @@ func (r *Reconciler) reconcileRunning(ctx context.Context, req ctrl.Request, obj
 	sm := objects.ScheduledMachine
 	original := sm.DeepCopy()
 	nodeReport, err := r.taintNodeOrDeleteOrphan(ctx, req, objects, in)
-	setNodeStatus(sm, nodeReport)
+	nodeReport.SetStatus(sm)
 	clearIdleCheck(sm)
 	reportCordon(sm, nodeReport)
 	reportStartupTaint(sm, nodeReport)
@@ -120,20 +121,22 @@ func (r *Reconciler) reconcileRunning(ctx context.Context, req ctrl.Request, obj
 	return result, errors.Join(err, leftBehindErr, statusErr)
 }
 
-// ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
-// controller writes the others.
-var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
-	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition}, report.Conditions...),
-	Copy: func(from, to *v1alpha1.ScheduledMachine) {
-		to.Status.NodeRef = from.Status.NodeRef
-		to.Status.AppliedNodeTaints = from.Status.AppliedNodeTaints
-		to.Status.NodeWork = from.Status.NodeWork
-		to.Status.LastNodeName = from.Status.LastNodeName
-	},
-	Preserve: func(read, stored, merged *v1alpha1.ScheduledMachine) {
-		merged.Status.LastNodeName = status.Merged(read.Status.LastNodeName, stored.Status.LastNodeName, merged.Status.LastNodeName)
-	},
-	Events: emitWarnings,
+// taintNodeOrDeleteOrphan writes the Node of the Machine. Without a Machine, it deletes the Node that the last one has left.
+func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
+	switch {
+	case objects.Cluster == nil:
+		return report.NoNode(in, fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName)), nil
+	case objects.Machine == nil:
+		problem, result := r.Nodes.Closer().DeleteLastNode(ctx, objects.ScheduledMachine, in.Cluster)
+		return report.OfCleanup(in, problem, result), result.Err
+	default:
+		return r.writeNode(ctx, req, objects, in)
+	}
+}
+
+// writeNode applies no declared taint if the cached objects turn out to be stale.
+func (r *Reconciler) writeNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
+	return r.Nodes.reconcile(ctx, req, in, func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, in.Scope) })
 }
 
 // newInput builds the desired state of the Node from the ScheduledMachine's taints, and from those of the pool
@@ -176,11 +179,6 @@ func (r *Reconciler) newInput(ctx context.Context, objects inputs.Objects, scope
 
 	in.ProtectControlPlane(decide.MachineLabels(sm, objects.Machine)) // A control plane Node gets no NoExecute taints.
 	return in
-}
-
-// writeNode applies no declared taint if the cached objects turn out to be stale.
-func (r *Reconciler) writeNode(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
-	return r.Nodes.reconcile(ctx, req, in, func(ctx context.Context) (bool, error) { return r.isCacheOutdated(ctx, objects, in.Scope) })
 }
 
 // isPaused reports whether a pause forbids changes to the Nodes of a ScheduledMachine.

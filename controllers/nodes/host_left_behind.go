@@ -19,7 +19,6 @@ package nodes
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -33,22 +32,9 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/kube/capi"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/machine/leftbehind"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/decide"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/nodes/report"
-	"github.com/5spot/cluster-api-addon-provider-5spot/internal/schedule/inputs"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/status"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
-
-// setNodeStatus stores the report about the Node in the status, and keeps the name of a Node that is gone.
-func setNodeStatus(sm *v1alpha1.ScheduledMachine, node report.Report) {
-	last := sm.Status.NodeRef
-	if last != nil && (node.NodeRef == nil || node.NodeRef.Name != last.Name) {
-		sm.Status.LastNodeName = last.Name
-	}
-	sm.Status.NodeRef = node.NodeRef
-	sm.Status.AppliedNodeTaints = node.Applied
-	node.SetConditions(sm)
-}
 
 // keepUnreportedName keeps the name of the Node or the host of a Machine that is deleted before the status refers to its Node.
 // It does not replace the name of a Node that is reported as left behind.
@@ -124,16 +110,4 @@ func reportLeftNodes(sm *v1alpha1.ScheduledMachine, found []leftbehind.Node) {
 		return
 	}
 	status.Set(sm, left)
-}
-
-func (r *Reconciler) taintNodeOrDeleteOrphan(ctx context.Context, req ctrl.Request, objects inputs.Objects, in decide.Input) (report.Report, error) {
-	switch {
-	case objects.Cluster == nil:
-		return report.NoNode(in, fmt.Sprintf("Cluster %s does not exist", objects.ScheduledMachine.Spec.ClusterName)), nil
-	case objects.Machine == nil:
-		problem, result := r.Nodes.Closer().DeleteLastNode(ctx, objects.ScheduledMachine, in.Cluster)
-		return report.OfCleanup(in, problem, result), result.Err
-	default:
-		return r.writeNode(ctx, req, objects, in)
-	}
 }

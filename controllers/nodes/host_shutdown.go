@@ -126,7 +126,7 @@ func (r *Reconciler) reconcileShutdown(ctx context.Context, req ctrl.Request, ob
 	// booting. A Node that was already tainted keeps its taints and its status.
 	node, err := r.writeNode(ctx, req, objects, in)
 	if node.Seen || !decide.ReportsTainted(sm) {
-		setNodeStatus(sm, node)
+		node.SetStatus(sm)
 	} else {
 		node.SetNodeHeld(sm) // It names the Pods that came too early, until they are gone.
 	}

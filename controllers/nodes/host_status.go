@@ -29,6 +29,22 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/variables"
 )
 
+// ownedStatus lists the ScheduledMachine status fields that this controller writes. The scheduledmachine
+// controller writes the others.
+var ownedStatus = status.OwnedFields[*v1alpha1.ScheduledMachine]{
+	Conditions: append([]string{v1alpha1.NodeCordonedCondition, v1alpha1.NodeGatedCondition, v1alpha1.NodeLeftBehindCondition, v1alpha1.IdleCheckFailedCondition}, report.Conditions...),
+	Copy: func(from, to *v1alpha1.ScheduledMachine) {
+		to.Status.NodeRef = from.Status.NodeRef
+		to.Status.AppliedNodeTaints = from.Status.AppliedNodeTaints
+		to.Status.NodeWork = from.Status.NodeWork
+		to.Status.LastNodeName = from.Status.LastNodeName
+	},
+	Preserve: func(read, stored, merged *v1alpha1.ScheduledMachine) {
+		merged.Status.LastNodeName = status.Merged(read.Status.LastNodeName, stored.Status.LastNodeName, merged.Status.LastNodeName)
+	},
+	Events: emitWarnings,
+}
+
 func (r *Reconciler) writeStatus(ctx context.Context, before, after *v1alpha1.ScheduledMachine) error {
 	return status.Write(ctx, r.statusWriter(), ownedStatus, before, after)
 }

@@ -17,10 +17,8 @@ limitations under the License.
 package nodes
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -71,50 +69,6 @@ type Keeper struct {
 // Closer returns a Closer that uses the clients of the Keeper.
 func (k *Keeper) Closer() leftnodes.Closer {
 	return leftnodes.Closer{Nodes: &k.Nodes, APIReader: k.APIReader, Recorder: k.Recorder, Deletions: &k.Deletions}
-}
-
-// OutdatedFunc reports whether the cached objects that declare the taints are stale. If so, the Node is not changed,
-// and the update of the cache triggers another reconcile.
-type OutdatedFunc func(context.Context) (bool, error)
-
-// reconcile brings what the input declares to the Machine's Node. req is the request that the controller is reconciling.
-// The caller must store the report, even after an error.
-func (k *Keeper) reconcile(ctx context.Context, req reconcile.Request, in decide.Input, isOutdated OutdatedFunc) (report.Report, error) {
-	in.OmitStartupKeys()
-
-	var o report.Outcome
-	var s decide.Snapshot
-	isCurrent := false
-	o.Result = k.Do(ctx, req, in.Cluster, func(ctx context.Context) (err error) {
-		if s, err = k.observe(ctx, in); err != nil {
-			o.First = decide.Decision{State: decide.Unchecked, Node: s.Node}
-			o.Last = o.First
-			return err
-		}
-
-		o.First = decide.For(in, s)
-		o.Last, isCurrent = o.First, !s.SearchFailed
-		if o.First.State == decide.Due {
-			o.Last, err = k.applyTaints(ctx, in, s, o.First, isOutdated)
-			s.Node, isCurrent = cmp.Or(o.Last.Node, s.Node), o.Last.Node != nil
-		}
-		return err
-	})
-
-	if s.Node != nil && o.Result.Outcome == workload.Done && in.Scope.HasDeclaredTaints() {
-		check := k.checkEarlyPods(ctx, req, in, s.Node, o.First.State == decide.Due, time.Now())
-		o.EarlyPods, s.HasNoEarlyPods = check.EarlyPods, check.foundNone
-	}
-
-	switch {
-	case isCurrent: // A declared taint that is refused must not keep the Node from being closed or cordoned.
-		o.Shutdown = k.continueShutdown(ctx, req, in, s)
-	case o.Result.Outcome == workload.Done: // The cache is stale or unreadable, and its update triggers another reconcile.
-		o.Shutdown.Outcome = workload.Waiting
-	default:
-		o.Shutdown.Outcome, o.Shutdown.Message = o.Result.Outcome, o.Result.Message
-	}
-	return report.Of(in, o, time.Now()), errors.Join(o.Result.Err, o.Shutdown.Err)
 }
 
 // continueShutdown patches the Node and updates it in the snapshot, and then counts its work if the input asks for it.
