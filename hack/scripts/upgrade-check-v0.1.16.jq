@@ -1,4 +1,4 @@
-# Lists the objects that may need a step of the section "v0.1.16" in CHANGELOG.md, which also has the command.
+# Lists the objects that may need a step for "Up to v0.1.15" in docs/reference/releases.md, which also has the command.
 
 def key($namespace; $name): "\($namespace)/\($name)";
 def minutes: split(":") | map(tonumber) | .[0] * 60 + .[1];

@@ -1,18 +1,11 @@
-# Lists the objects that need a step of the section "v0.1.17" in CHANGELOG.md, which also has the command.
-
-def seconds: [scan("([0-9]+)([hms])") | (.[0] | tonumber) * {h: 3600, m: 60, s: 1}[.[1]]] | add;
-
-# 0s means no limit, and 1s skips the wait for Pods. 30 seconds is the default grace period of a Pod.
-def isShorterThanPodsNeed: . != null and (seconds | . > 1 and . < 30);
+# Lists the objects that need a step for "Up to v0.1.16" in docs/reference/releases.md, which also has the command.
 
 def getsAutomaticHold:
-  (.holdUntilTainted | not) and any(.shutdownNotice[]?, (.nodeTaints[]? | select(.effect != "PreferNoSchedule")); true);
+  (.holdUntilTainted | not) and any(.nodeTaints[]?; .effect != "PreferNoSchedule");
 
 .items[]
 | . as $object
 | (
-    (.spec | select((.nodeDrainTimeout | isShorterThanPodsNeed) and .nodeVolumeDetachTimeout == null)
-      | "has the drain timeout \(.nodeDrainTimeout), which is shorter than the default grace period of a Pod"),
     (select(.kind == "ScheduledMachine" and (.spec | getsAutomaticHold))
       | (.spec.bootstrapSpec // .spec.bootstrapRef // .status.bootstrapRef).kind // "" | select(test("^(RKE2|KThrees)Config"))
       | "will register its Node with the pending taint, which is untested with \(.)"),

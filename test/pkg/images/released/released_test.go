@@ -34,27 +34,30 @@ func git(g Gomega, dir string, args ...string) string {
 	return strings.TrimSpace(string(out))
 }
 
-// sectionsOf returns the second-level headings of a page.
-func sectionsOf(g Gomega, page string) (sections []string) {
-	text, err := os.ReadFile(filepath.Join("../../../..", page))
-	g.Expect(err).NotTo(HaveOccurred())
-
-	for line := range strings.Lines(string(text)) {
-		heading, isSection := strings.CutPrefix(line, "## ")
-		if isSection {
-			sections = append(sections, strings.TrimSpace(heading))
-		}
-	}
-	return sections
-}
-
-func TestVersionsStartWithTheLatestAndEachHasASection(t *testing.T) {
+func TestVersionsStartWithTheLatest(t *testing.T) {
 	g := NewWithT(t)
 	versions, err := Versions()
 	g.Expect(err).NotTo(HaveOccurred())
 	g.Expect(versions).To(ContainElement("v0.1.0"))
 	g.Expect(versions[0]).To(Equal(Latest))
-	g.Expect(sectionsOf(g, "CHANGELOG.md")).To(Equal(append([]string{"Next release"}, versions...)))
+}
+
+// The steps from the latest release are in the changelog.
+func TestEachOlderStepNamesAnOlderReleaseAndItsMoment(t *testing.T) {
+	g := NewWithT(t)
+	versions, err := Versions()
+	g.Expect(err).NotTo(HaveOccurred())
+	text, err := os.ReadFile(filepath.Join("../../../..", Page))
+	g.Expect(err).NotTo(HaveOccurred())
+	_, steps, hasTable := strings.Cut(string(text), "| Your release | When | If you have | Do this |\n|---|---|---|---|\n")
+	g.Expect(hasTable).To(BeTrue())
+
+	for row := range strings.Lines(steps) {
+		cells := strings.Split(strings.TrimPrefix(row, "| "), " | ")
+		g.Expect(cells).To(HaveLen(4), row)
+		g.Expect(strings.TrimPrefix(cells[0], "Up to ")).To(BeElementOf(versions[1:]), row)
+		g.Expect(cells[1]).To(BeElementOf("Before", "After", "Scripts"), row)
+	}
 }
 
 func TestUnpackRejectsAnUnknownVersion(t *testing.T) {

@@ -43,7 +43,15 @@ import (
 	"github.com/5spot/cluster-api-addon-provider-5spot/test/pkg/images/released"
 )
 
-var _ = It("The changelog's command lists the objects that need a step for v0.1.16, and no others", func() {
+// listCommand returns the documented command that runs the upgrade check of a version.
+func listCommand(version string) string {
+	GinkgoHelper()
+	var command string
+	Expect(scripts("reference/releases.md", "List the objects that need a step")).To(ContainElement(ContainSubstring("upgrade-check-"+version), &command))
+	return command
+}
+
+var _ = It("The documented command lists the objects that need a step from v0.1.15, and no others", func() {
 	start(environment.Options{})
 	inNamespace := func(name string) metav1.ObjectMeta {
 		return metav1.ObjectMeta{Namespace: environment.Namespace, Name: name}
@@ -84,7 +92,7 @@ var _ = It("The changelog's command lists the objects that need a step for v0.1.
 		`reason: ` + pool.ProviderSkipsDrainReason + `, message: "", lastTransitionTime: "2027-01-01T00:00:00Z"}]}'`)
 
 	run("ln -s " + must(binaries.Repository()) + "/hack .")
-	output := outputOf(must(doctest.Scripts("CHANGELOG.md", "v0.1.16"))[0])
+	output := outputOf(listCommand("v0.1.16"))
 	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(output, environment.Namespace+"/", "")), "\n")).To(ConsistOf(
 		"ScheduledMachine zero has a timeout of 0s, which will mean no limit",
 		"ScheduledMachine defaulted has the drain timeout 5m, which may be the earlier default",
@@ -97,17 +105,16 @@ var _ = It("The changelog's command lists the objects that need a step for v0.1.
 	))
 })
 
-// commandAfterUpgrade returns the command of a row under "After" in a section of the changelog.
-func commandAfterUpgrade(version, prefix string) string {
+// commandAfterUpgrade returns the command of a step that follows an upgrade from v0.1.15.
+func commandAfterUpgrade(prefix string) string {
 	GinkgoHelper()
-	_, after, _ := strings.Cut(must(doctest.ReadSection("CHANGELOG.md", version)).Text, "\n### After\n")
-	after, _, _ = strings.Cut(after, "\n### ")
-	commands := regexp.MustCompile("`("+prefix+" [^`]+)`").FindAllStringSubmatch(after, -1)
+	steps := must(doctest.ReadSection("docs/reference/releases.md", "Steps from an older release")).Text
+	commands := regexp.MustCompile(`(?m)^\| Up to v0\.1\.15 \| After \|.*`+"`("+prefix+" [^`]+)`").FindAllStringSubmatch(steps, -1)
 	Expect(commands).To(HaveLen(1))
 	return commands[0][1]
 }
 
-var _ = It("The changelog's commands for v0.1.16 work at their stated moments, starting with the CRDs of v0.1.15", func() {
+var _ = It("The documented commands for an upgrade from v0.1.15 work at their stated moments", func() {
 	start(environment.Options{})
 	sources := filepath.Join(dir, "earlier")
 	Expect(released.Unpack(ctx, "v0.1.15", sources)).To(Succeed())
@@ -132,11 +139,11 @@ var _ = It("The changelog's commands for v0.1.16 work at their stated moments, s
 		spec := expectations.Get(ctx, env.Client, sm)(g).Spec
 		return []string{spec.NodeDrainTimeout, spec.NodeVolumeDetachTimeout}
 	}
-	removeTimeouts := strings.Replace(commandAfterUpgrade("v0.1.16", "kubectl patch"), "NAME", sm.Name, 1)
+	removeTimeouts := strings.Replace(commandAfterUpgrade("kubectl patch"), "NAME", sm.Name, 1)
 
 	By("listing the objects before the upgrade")
 	run("ln -s " + must(binaries.Repository()) + "/hack .")
-	list := must(doctest.Scripts("CHANGELOG.md", "v0.1.16"))[0]
+	list := listCommand("v0.1.16")
 	Expect(outputOf(list)).To(ContainSubstring("/defaulted has the drain timeout 5m"))
 
 	By("removing the timeouts too early")
@@ -150,7 +157,7 @@ var _ = It("The changelog's commands for v0.1.16 work at their stated moments, s
 	run(removeTimeouts)
 	Expect(timeouts(Default)).To(HaveExactElements("", ""))
 	Expect(outputOf(list)).To(BeEmpty())
-	run(commandAfterUpgrade("v0.1.16", "kubectl delete"))
+	run(commandAfterUpgrade("kubectl delete"))
 	Expect(outputOf("kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings -o name")).NotTo(ContainSubstring("gaps"))
 })
 
@@ -175,17 +182,17 @@ func objectsOfExamples(kinds ...string) (objects []map[string]any) {
 	return objects
 }
 
-var _ = It("The changelog's command lists the objects that need a step for v0.1.17, and none of the examples, with the CRDs of v0.1.16", func() {
+var _ = It("The documented command lists the objects that need a step from v0.1.16, and none of the examples", func() {
 	start(environment.Options{})
 	sources := filepath.Join(dir, "earlier")
 	Expect(released.Unpack(ctx, "v0.1.16", sources)).To(Succeed())
 	Expect(crds.InstallFiles(ctx, env.Management.Config(), filepath.Join(sources, "config", "crd", "bases"))).To(Succeed())
 	run("ln -s " + must(binaries.Repository()) + "/hack .")
-	list := must(doctest.Scripts("CHANGELOG.md", "v0.1.17"))[0]
+	list := listCommand("v0.1.17")
 
 	By("reading the examples")
 	_, filter, _ := strings.Cut(list, "|")
-	examples := must(json.Marshal(map[string]any{"items": objectsOfExamples("ScheduledMachine", "ScheduledPool", "AetherAddon")}))
+	examples := must(json.Marshal(map[string]any{"items": objectsOfExamples("ScheduledMachine", "AetherAddon")}))
 	Expect(os.WriteFile(filepath.Join(dir, "examples.json"), examples, 0o600)).To(Succeed())
 	Expect(outputOf("cat examples.json |" + filter)).To(BeEmpty())
 
@@ -193,29 +200,16 @@ var _ = It("The changelog's command lists the objects that need a step for v0.1.
 	addHost := func(name string, changes ...func(*v1alpha1.ScheduledMachine)) {
 		create(env.Client, environment.ScheduledMachine(clusterName, name, changes...))
 	}
-	timeouts := func(drain, volumes string) func(*v1alpha1.ScheduledMachine) {
-		return func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.NodeDrainTimeout, sm.Spec.NodeVolumeDetachTimeout = drain, volumes
-		}
-	}
-	addHost("short", timeouts("0m20s", ""))
-	addHost("long", timeouts("1m20s", ""))
-	addHost("unlimited", timeouts("0s", ""))
-	addHost("no-wait", timeouts("1s", ""))
-	addHost("both-timeouts", timeouts("20s", "1m"))
-	shortPool := environment.ScheduledPool(clusterName, "short")
-	shortPool.Spec.NodeDrainTimeout = "20s"
-	create(env.Client, shortPool)
-
 	bootstrap := func(kind string) func(*v1alpha1.ScheduledMachine) {
 		return func(sm *v1alpha1.ScheduledMachine) {
-			sm.Spec.NodeDrainTimeout, sm.Spec.BootstrapSpec = "", nil
+			sm.Spec.BootstrapSpec = nil
 			sm.Spec.BootstrapRef = &v1alpha1.TemplateReference{APIGroup: "bootstrap.cluster.x-k8s.io", Kind: kind, Name: "workers"}
 		}
 	}
 	reserved := environment.Taints("team=a:NoSchedule")
 	addHost("rke2", bootstrap("RKE2ConfigTemplate"), reserved)
-	addHost("k3s", bootstrap("KThreesConfigTemplate"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ShutdownNotice = []string{"10m"} })
+	addHost("k3s", bootstrap("KThreesConfigTemplate"), reserved)
+	addHost("k3s-notice", bootstrap("KThreesConfigTemplate"), func(sm *v1alpha1.ScheduledMachine) { sm.Spec.ShutdownNotice = []string{"10m"} })
 	addHost("rke2-preferred", bootstrap("RKE2ConfigTemplate"), environment.Taints("team=a:PreferNoSchedule"))
 	addHost("rke2-held", bootstrap("RKE2ConfigTemplate"), reserved, func(sm *v1alpha1.ScheduledMachine) { sm.Spec.HoldUntilTainted = true })
 	addHost("kubeadm", bootstrap("KubeadmConfigTemplate"), reserved)
@@ -224,8 +218,6 @@ var _ = It("The changelog's command lists the objects that need a step for v0.1.
 		`spec: {clusterSelector: {}, images: {guard: "example.com/guard:v0.1.1"}}}' | kubectl create -f -`)
 
 	Expect(strings.Split(strings.TrimSpace(strings.ReplaceAll(outputOf(list), environment.Namespace+"/", "")), "\n")).To(ConsistOf(
-		"ScheduledMachine short has the drain timeout 0m20s, which is shorter than the default grace period of a Pod",
-		"ScheduledPool short has the drain timeout 20s, which is shorter than the default grace period of a Pod",
 		"ScheduledMachine rke2 will register its Node with the pending taint, which is untested with RKE2ConfigTemplate",
 		"ScheduledMachine k3s will register its Node with the pending taint, which is untested with KThreesConfigTemplate",
 		"AetherAddon pinned has its own guard image example.com/guard:v0.1.1, which must be newer than v0.1.1",
