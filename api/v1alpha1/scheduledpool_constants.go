@@ -31,7 +31,7 @@ const (
 	// minimum, or one Node if that minimum is zero. After 20 minutes without them, the reason changes to
 	// NodeMissing.
 	PoolScalingUpReason = "ScalingUp"
-	// PoolScalingDownReason: surplus Machines are in their grace period or are being deleted. Ready is True.
+	// PoolScalingDownReason: surplus Machines are in their grace period, or are being drained or deleted. Ready is True.
 	PoolScalingDownReason = "ScalingDown"
 	// PoolScaledByOthersReason: a user or another controller scaled a pool below its scheduled size. The pool
 	// keeps that size until the next schedule transition. Ready is False, and the verdict is a Warning that raises no
