@@ -63,7 +63,7 @@ type Stop struct {
 	Report    string    `json:"report,omitempty"`
 }
 
-// storedStop names its drain, because v0.1.17 leaves the annotation behind when it cancels a drain after a rollback.
+// storedStop names its drain, because a rollback to v0.1.17 may have left the annotation of a cancelled drain behind.
 type storedStop struct {
 	DrainStart time.Time `json:"drainStart"`
 	Stop

@@ -65,18 +65,13 @@ func changeVersionAfterTimeouts(prefix, from, to string) {
 	sp := create(env.Client, environment.ScheduledPool(clusterName, md.Name, func(sp *v1alpha1.ScheduledPool) { sp.Spec.Inside.Replicas = md.Spec.Replicas }))
 	member := slices.Collect(maps.Keys(expectations.WaitForMachines(ctx, env.Client, md, 1)))[0]
 	hosts := []overdueHost{timeOutDrain(sm, sm.Name), timeOutDrain(sp, member)}
-
-	expectDatabasesDeleted := func(version string) {
-		for _, h := range hosts {
-			Eventually(expectations.Gone(ctx, workload.Client, h.database)).Should(Equal(version == later), h.name)
-		}
+	for _, h := range hosts {
+		Eventually(expectations.Gone(ctx, workload.Client, h.database)).Should(BeTrue(), h.name)
 	}
-	expectDatabasesDeleted(from)
 
 	By("changing the version to " + to)
 	stopManager()
 	runManager(to)
-	expectDatabasesDeleted(later)
 	Consistently(func(g Gomega) {
 		for _, h := range hosts {
 			g.Expect(expectations.Get(ctx, workload.Client, h.job)(g).DeletionTimestamp).To(BeNil(), h.name)
