@@ -58,7 +58,7 @@ spec:
     schema:
       openAPIV3Schema:
         description: |-
-          SharedSchedule is a schedule that many ScheduledMachines can use. A ScheduledMachine uses the whole
+          SharedSchedule is a schedule that many ScheduledMachines and ScheduledPools can use. Each of them uses the whole
           schedule with schedule.ref, or imports only its exceptions, such as holidays, with
           schedule.exceptionsFrom.
         properties:
