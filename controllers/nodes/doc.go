@@ -33,5 +33,5 @@ limitations under the License.
 //
 // The subdirectories have the manager's other writers of Nodes. They cannot be part of this controller: newnodes and nodegate
 // act before a Node is linked to a Machine, leftnodes after its Machine is gone, and sweep on all Nodes of a cluster.
-// Aether's guard is in agent/guard, because it must work without the manager.
+// Aether's guard is in agent/guard, because it must work without the manager. standby runs one more replica of it.
 package nodes

@@ -56,7 +56,7 @@ const (
 
 	taint        = "workload=batch:NoSchedule"
 	leavingTaint = "workload=night:NoSchedule"
-	poolTaint    = "tier=spot:PreferNoSchedule" // Not NoSchedule, because Aether's guard needs a Node to run on.
+	poolTaint    = "tier=spot:PreferNoSchedule" // Not NoSchedule, so that the upgrade covers running guards.
 )
 
 // startHostProvider runs the host provider for a management cluster in this process, until the suite ends. Both
