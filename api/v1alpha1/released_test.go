@@ -108,6 +108,11 @@ func TestReleasedObjectsRoundTripWithoutLoss(t *testing.T) {
 		"v0.1.17/stopped-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
 		"v0.1.17/stopped-scheduleoverride": {&v1alpha1.ScheduleOverride{}, nil},
 		"v0.1.17/draining-scheduledpool":   {&v1alpha1.ScheduledPool{}, nil},
+
+		"v0.1.18/failing-scheduledmachine": {&v1alpha1.ScheduledMachine{}, []string{v1alpha1.ScheduledMachineFinalizer}},
+		"v0.1.18/ending-scheduleoverride":  {&v1alpha1.ScheduleOverride{}, nil},
+		"v0.1.18/draining-scheduledpool":   {&v1alpha1.ScheduledPool{}, nil},
+		"v0.1.18/timed-out-scheduledpool":  {&v1alpha1.ScheduledPool{}, nil},
 	} {
 		t.Run(file, func(t *testing.T) {
 			const impact = "an upgrade or rollback would lose part of this object"

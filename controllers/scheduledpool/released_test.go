@@ -448,3 +448,33 @@ func TestReconcilerKeepsASurplusHostWhoseDrainAReleaseFoundRefused(t *testing.T)
 	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
 	g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the state of the drain")
 }
+
+// The pool shrinks from 2 to 1. The release has requested the drain of one Node, and has answered that a budget refuses an eviction.
+func TestReconcilerKeepsTheRequestAndTheAnswerOfADrainOfARelease(t *testing.T) {
+	g := NewWithT(t)
+	machine := readStored(t, "v0.1.18/draining-machine", &clusterv1.Machine{})
+	stop := readStored(t, "v0.1.18/draining-scheduleoverride", &v1alpha1.ScheduleOverride{})
+	s := loadPool(t, "v0.1.18/draining", machine, readStored(t, "v0.1.18/staying-machine", &clusterv1.Machine{}), stop)
+	s.blocksDrains = true
+	stored := maps.Clone(s.pool.Annotations)
+
+	started := shutdown.DrainOf(machine).Started
+	g.Expect(shutdown.PoolRecordOf(machine).Attempt).To(And(HaveField("Request", BeTemporally("==", started)), HaveField("IsRefused", true)))
+	g.Expect(s.sizeAt(started.Add(time.Minute))).To(Equal("2"), "an upgrade must not delete the host with its Pod")
+	g.Expect(s.pool.Annotations).To(Equal(stored), "a rollback needs these annotations")
+	g.Expect(s.annotationsOf(machine)).To(Equal(machine.Annotations), "a rollback needs the state of the drain")
+}
+
+// The drains of both Machines have timed out, and the Machines are gone.
+func TestLossesOfAReleaseStayAWarningThatNamesEachMachine(t *testing.T) {
+	g := NewWithT(t)
+	s := loadPool(t, "v0.1.18/timed-out", readStored(t, "v0.1.18/timed-out-scheduleoverride", &v1alpha1.ScheduleOverride{}))
+	stored := s.pool.Annotations[pool.LossesAnnotation]
+	machines := pool.Of(s.pool).Losses().Machines
+	g.Expect(machines).To(HaveLen(2))
+
+	night := s.schedule.Status.PoolStatuses[0].LastFailedWindow.Time.Add(time.Hour)
+	g.Expect(s.sizeAt(night)).To(Equal("0"))
+	g.Expect(s.pool.Annotations).To(HaveKeyWithValue(pool.LossesAnnotation, stored), "a rollback needs this annotation")
+	g.Expect(s.statusAt(night).Verdict).To(And(HaveField("Reason", "DrainTimedOut"), HaveField("Message", ContainSubstring(strings.Join(machines, ", ")))))
+}
