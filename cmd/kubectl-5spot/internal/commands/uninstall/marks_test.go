@@ -73,6 +73,7 @@ func TestUninstallKnowsEveryAnnotationAndLabel(t *testing.T) {
 	onlyRead := []string{
 		"cluster.x-k8s.io/labels-from-machine", "cluster.x-k8s.io/taints-from-machine",
 		"cluster-autoscaler.kubernetes.io/scale-down-disabled", "cluster-autoscaler.kubernetes.io/safe-to-evict", "karpenter.sh/do-not-disrupt",
+		"cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes",
 	}
 	others := slices.DeleteFunc(keys, func(key string) bool {
 		isMetricLabel := !strings.Contains(key, "/")
