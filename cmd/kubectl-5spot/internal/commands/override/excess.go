@@ -58,6 +58,9 @@ func (o *overrideOptions) removeExcess(target overrideTarget, now time.Time) ove
 		change.override.Spec.NodeDrainTimeout = existing.NodeDrainTimeout
 		change.override.Spec.Reason = cmp.Or(o.reason, existing.Reason)
 		change.details = []string{effect}
+		if existing.EndsWithDrain {
+			change.details = append(change.details, describeEndWithDrain(target.PlanWith(nil), existing.Until.Time))
+		}
 		return change
 	}
 
