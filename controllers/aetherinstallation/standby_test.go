@@ -25,9 +25,13 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	clusterv1 "sigs.k8s.io/cluster-api/api/core/v1beta2"
 	"sigs.k8s.io/cluster-api/util/conditions"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
+	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
 	"github.com/5spot/cluster-api-addon-provider-5spot/api/v1alpha1"
 	"github.com/5spot/cluster-api-addon-provider-5spot/internal/health"
+	"github.com/5spot/cluster-api-addon-provider-5spot/internal/workload"
 )
 
 func TestMayGuardIsFalseUnlessTheInstallationIsActive(t *testing.T) {
@@ -104,4 +108,49 @@ func TestReportGuardDoesNotWaitForAGuardThatTheManagerReplaces(t *testing.T) {
 			g.Expect(health.JudgeObject(s.installation, time.Now().Add(12*time.Hour)).Health).To(Equal(row.want))
 		})
 	}
+}
+
+// managerGuarding returns a reconcile in a Cluster whose Nodes accept no guard.
+func managerGuarding(live client.Client) (*Reconciler, *scope) {
+	s := &scope{installation: &v1alpha1.AetherInstallation{}, state: newClusterState(), currentRelease: true}
+	s.state.cache = &watchCache{standby: fixedStandby{replaces: true, isKnown: true}}
+	return &Reconciler{Clusters: workload.Clusters{Connections: reachable{live: live}}}, s
+}
+
+func TestReportWorkloadsIsDoneWithoutNodesUnlessAnUpdateIsUntested(t *testing.T) {
+	for lastVerified, want := range map[string]bool{"": true, "new": true, "old": false} {
+		ds := &appsv1.DaemonSet{ObjectMeta: metav1.ObjectMeta{Annotations: map[string]string{v1alpha1.SourceHashAnnotation: "new"}}}
+		guard := &appsv1.Deployment{}
+		guard.Spec.Template.Annotations = map[string]string{agentsAnnotation: lastVerified}
+		inv := &inventory{members: map[string]client.Object{agentsID: cachedObject{Object: ds}, guardID: cachedObject{Object: guard}}}
+
+		r, s := managerGuarding(fake.NewClientBuilder().Build())
+		r.reportWorkloads(t.Context(), s, inv)
+		NewWithT(t).Expect(s.rolloutDone).To(Equal(want), lastVerified)
+	}
+}
+
+// A user has withdrawn the toleration with which the guard ran on a reserved host.
+func TestReportGuardDeletesOldPodsWhoseReplacementsNoNodeAccepts(t *testing.T) {
+	g := NewWithT(t)
+	guard := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{UID: "guard", Annotations: map[string]string{revisionAnnotation: "10"}}}
+	guard.Status = appsv1.DeploymentStatus{Replicas: 2, UpdatedReplicas: 1, AvailableReplicas: 1}
+	live := fake.NewClientBuilder().Build()
+	for revision, replicas := range map[string]int32{"8": 0, "9": 1, "10": 1, "11": 1} {
+		set := &appsv1.ReplicaSet{ObjectMeta: metav1.ObjectMeta{
+			Namespace: agent.Namespace, Name: "guard-" + revision,
+			Labels:          map[string]string{agent.NameLabel: agent.GuardName},
+			Annotations:     map[string]string{revisionAnnotation: revision},
+			OwnerReferences: []metav1.OwnerReference{{UID: guard.UID, Controller: new(true)}},
+		}}
+		set.Spec.Replicas = &replicas
+		g.Expect(live.Create(t.Context(), set)).To(Succeed())
+	}
+
+	r, s := managerGuarding(live)
+	g.Expect(r.reportGuard(t.Context(), s, guard)).To(BeTrue())
+
+	left := &appsv1.ReplicaSetList{}
+	g.Expect(live.List(t.Context(), left)).To(Succeed())
+	g.Expect(left.Items).To(ConsistOf(HaveField("Name", "guard-8"), HaveField("Name", "guard-10"), HaveField("Name", "guard-11")))
 }

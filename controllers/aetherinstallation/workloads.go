@@ -25,6 +25,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/cluster-api/util/conditions"
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/5spot/cluster-api-addon-provider-5spot/agent"
@@ -120,9 +121,13 @@ func (r *Reconciler) reportWorkloads(ctx context.Context, s *scope, inv *invento
 	// The agents count as verified once a test Pod has started with this agent version. In a cluster without
 	// Nodes, that test is postponed until the first Node joins.
 	verified := annotatedAgents(inv.guard()) == sourceHash(ds) || ds.Status.DesiredNumberScheduled == 0
+	// An update can reach a Cluster just as its last Node goes. The rollout then returns to that Cluster when it wakes.
+	lastVerified := annotatedAgents(inv.guard())
+	isUntestedUpdate := lastVerified != "" && lastVerified != sourceHash(ds) && !conditions.IsTrue(s.installation, v1alpha1.GuardReadyCondition)
+	isDone := guardReady && verified && !isUntestedUpdate
 	// During an uninstall, wait only for the DaemonSet, because the guard is deleted and the agents are not
 	// tested.
-	s.rolloutDone = enough && (s.deleting || (guardReady && verified))
+	s.rolloutDone = enough && (s.deleting || isDone)
 
 	awaitingCanary := !verified && !s.deleting && inv.guard() != nil
 	if !s.currentRelease {
@@ -179,6 +184,7 @@ func (r *Reconciler) reportGuard(ctx context.Context, s *scope, guard *appsv1.De
 	if problem != "" && s.managerReplacesGuard() {
 		delete(s.state.diagnoses, agent.GuardName)
 		s.setCondition(v1alpha1.GuardReadyCondition, metav1.ConditionFalse, v1alpha1.ManagerGuardsReason, managerGuardsMessage)
+		r.removeOutdatedGuards(ctx, s, guard)
 		return true
 	}
 	if problem != "" {

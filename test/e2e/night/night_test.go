@@ -146,6 +146,18 @@ var _ = Describe("A Cluster with a default AetherAddon, a sleeping pool and a ta
 		Expect(warnings()).To(BeEmpty())
 	})
 
+	It("runs the guard on the tainted host only while the AetherAddon has a toleration for it", func() {
+		addon := &v1alpha1.AetherAddon{ObjectMeta: metav1.ObjectMeta{Namespace: environment.Namespace, Name: "aether"}}
+		expectations.Edit(ctx, env.Client, addon, func(a *v1alpha1.AetherAddon) {
+			a.Spec.Guard.Tolerations = &[]corev1.Toleration{{Key: "workload", Operator: corev1.TolerationOpExists}}
+		})
+		Eventually(guardReady).Should(Equal("True/" + v1alpha1.RunningReason))
+
+		expectations.Edit(ctx, env.Client, addon, func(a *v1alpha1.AetherAddon) { a.Spec.Guard = v1alpha1.AetherGuard{} })
+		Eventually(podsOf(agent.GuardName)).Should(And(HaveLen(2), HaveEach(HaveField("Spec.NodeName", ""))))
+		Eventually(guardReady).Should(Equal(managerGuards))
+	})
+
 	It("keeps a Pod off the only Node while its agent is away and the CNI's file is rewritten", func() {
 		quota := expectations.Quota(ctx, workload.Client, agent.Namespace, "no-pods", corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")})
 		agents := podsOf(agent.Name)(Default)
