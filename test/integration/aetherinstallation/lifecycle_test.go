@@ -422,8 +422,8 @@ var _ = Describe("Aether in a workload cluster", func() {
 		addNode(one, down, "linux")
 		addNode(one, "elsewhere", "windows")
 		pullSecret := expectations.Create(ctx, c.Client, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: agent.Namespace, Name: "registry"}})
-		for _, o := range guardState() {
-			expectations.Create(ctx, c.Client, o)
+		for _, o := range guardState() { // The manager has created the ConfigMap if it stood in for the guard.
+			Expect(client.IgnoreAlreadyExists(c.Client.Create(ctx, o))).To(Succeed())
 		}
 		Expect(env.Client.Delete(ctx, i)).To(Succeed())
 		Eventually(func(g Gomega) {

@@ -127,10 +127,12 @@ func register(w *environment.Workload, name string) *cluster {
 	return c
 }
 
-// recordRequest records the manager's requests, except for watches and discovery.
+// recordRequest records the manager's requests, except for watches and discovery. It also leaves out the guard's history,
+// which the manager saves whenever the simulated guards happen to be unready.
 func (c *cluster) recordRequest(r *http.Request) fault.Action {
 	d := fault.Describe(r)
-	if d.Resource != "" && d.Verb != "watch" && strings.Contains(r.UserAgent(), managerAgent) {
+	savesHistory := d.Resource == "configmaps" && d.Name == agent.GuardName && d.Verb != "delete"
+	if d.Resource != "" && d.Verb != "watch" && !savesHistory && strings.Contains(r.UserAgent(), managerAgent) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		c.requests = append(c.requests, strings.TrimSuffix(d.Verb+" "+d.Resource+"/"+d.Name, "/"))
