@@ -197,6 +197,7 @@ var _ = Describe("At the end of its window,", Ordered, ContinueOnFailure, func()
 	}
 
 	BeforeAll(func() {
+		DeferCleanup(now.Reset) // The plugin uses the real time, so the overrides of later specs would expire at once.
 		end := now.TransitionTime()
 		opening = end.Add(-time.Hour)
 		window := environment.Window(opening, end)
